@@ -192,6 +192,11 @@ public final class RemoteAccess {
         return ownFolder("events");
     }
 
+    /** The file with the history of all deployments; it need not exist. */
+    public Path history() {
+        return ownFolder("history").resolve("history.sqlite");
+    }
+
     public AuditLog audit(ConnectionSettings settings) {
         Path folder = ownFolder("audit");
         return new AuditLog(folder, settings, properties.getProperty("user.name", "?"), Clock.systemUTC());

@@ -1,6 +1,7 @@
 package org.clusterarium.app.window;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.clusterarium.app.console.RemoteAccess;
+import org.clusterarium.app.history.HistoryStore;
 import org.clusterarium.app.operation.OperationService;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.NodeSecret;
@@ -44,6 +46,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final WindowViewModel window;
     private final RemoteAccess access;
     private final SettingsFile file;
+    private final HistoryStore history;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** Ends sessions and writes files, one after the other: an ending session still writes down what happened. */
     private final ExecutorService writing =
@@ -58,6 +61,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         this.window = window;
         this.access = new RemoteAccess(properties, environment);
         this.file = new SettingsFile(SettingsLocation.settingsFile(properties, environment));
+        this.history = new HistoryStore(access.history(), Clock.systemUTC());
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
     }
 
@@ -117,6 +121,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     access.audit(settings),
                     Optional.of(place -> OperationService.on(place, access.journals())));
             session.keepIn(new EventLog(access.events(), settings.name()));
+            session.offer(history);
             synchronized (this) {
                 if (writing.isShutdown()) {
                     session.close();
@@ -246,5 +251,6 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         }
         threads.shutdown();
         writing.close();
+        history.close();
     }
 }

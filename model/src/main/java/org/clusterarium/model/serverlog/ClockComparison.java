@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Compares the clocks of servers: what one writes when it sends a message, and another when it gets it, happened at nearly the same time. Time zones that nobody wrote down show up in the same
+ * Compares the clocks of servers: what one writes when it sends a message, and another when it gets it, happened at nearly the same time. Time zones that the logs do not name show up in the same
  * way.
  */
 final class ClockComparison {

@@ -76,7 +76,7 @@ public final class LogReading {
         return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
     }
 
-    /** It is not known when the nodes were described: whoever was promoted has its slots from the master before it. */
+    /** It is not known when the nodes were described: a promoted replica has its slots from the master before it. */
     private Map<NodeId, SlotSet> firstOwners(List<TraceEvent> events) {
         Map<NodeId, SlotSet> owners = new TreeMap<>();
         described.masters().forEach(node -> owners.put(node.id(), node.slots()));

@@ -60,7 +60,7 @@ enum RemarkKind {
     CONNECTS("Connecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+)"),
     RECONNECTS("Reconnecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+).*"),
     MASTER_LOST("Connection with ", "(?:master|primary) lost\\."),
-    /** Nobody listens at the address of its master. */
+    /** No server listens at the address of its master. */
     REFUSED("Error condition on socket for SYNC: ", "Connection refused"),
     /** It lost its replica at {@code subject}. */
     REPLICA_LOST("Connection with replica ", "(?<subject>\\S+:\\d+) lost\\."),

@@ -58,7 +58,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         return node.isMaster() && (!node.slots().isEmpty() || !has(Capability.SLOTS));
     }
 
-    /** Whether the node decides with others who has failed and who takes over: outside clusters nobody does. */
+    /** Whether the node decides with others who has failed and who takes over: outside clusters no node does. */
     public boolean isVoting(ClusterNode node) {
         return has(Capability.BUS) && isServing(node);
     }

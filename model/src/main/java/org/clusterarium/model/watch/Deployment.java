@@ -6,6 +6,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.trace.PastEvents;
@@ -52,6 +53,11 @@ public interface Deployment {
     /** What happened while it was watched before; nothing where it was not recorded. */
     default PastEvents past() {
         return PastEvents.NONE;
+    }
+
+    /** What was recorded of it for a year, under its {@link #name}; for servers of others only. */
+    default Optional<History> history() {
+        return Optional.empty();
     }
 
     /** The commands that were sent to its servers lately. */

@@ -66,6 +66,7 @@ class JsonDocumentTest {
             Map.entry("cluster resume without an operation", "console/RecoveryReport"),
             Map.entry("sentinel info and sentinel check", "console/SentinelStatus"),
             Map.entry("keys report", "keys/ReportDocument"),
+            Map.entry("incident read", "console/LogJob"),
             Map.entry("lab run", "window/LabJob"),
             Map.entry("lab demo", "window/DemoJob"),
             Map.entry("sim run", "console/SimulationJob"),

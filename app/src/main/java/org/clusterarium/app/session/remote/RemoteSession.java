@@ -36,6 +36,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.observe.GossipWitness;
 import org.clusterarium.model.observe.MonitoredGroups;
@@ -75,6 +76,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private volatile Optional<List<Permission>> missing = Optional.empty();
     private volatile Optional<EventLog> events = Optional.empty();
     private volatile PastEvents past = PastEvents.NONE;
+    private volatile Optional<History> history = Optional.empty();
 
     /** With which is logged in; Sentinels without one of their own are tried with that of the servers, and without. */
     record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
@@ -173,6 +175,16 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     @Override
     public PastEvents past() {
         return past;
+    }
+
+    /** Where its recorded past is read from now on. */
+    public void offer(History recorded) {
+        history = Optional.of(recorded);
+    }
+
+    @Override
+    public Optional<History> history() {
+        return history;
     }
 
     /** Sends commands, as the mode permits, to nodes by the addresses they announce. */
