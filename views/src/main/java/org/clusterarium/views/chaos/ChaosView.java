@@ -16,6 +16,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
@@ -99,15 +100,12 @@ public final class ChaosView extends VBox {
         Optional<String> obstacle = viewModel.obstacle().get().map(this::text);
         boolean isLab = !viewModel.obstacle().get().equals(Optional.of(LabControl.Obstacle.NOT_A_LAB));
         obstacleLine.setText(obstacle.orElse(""));
-        obstacleLine.setVisible(isLab && obstacle.isPresent());
-        obstacleLine.setManaged(obstacleLine.isVisible());
-        fork.setVisible(viewModel.canFork());
-        fork.setManaged(fork.isVisible());
+        Parts.show(obstacleLine, isLab && obstacle.isPresent());
+        Parts.show(fork, viewModel.canFork());
         weather.setDisable(obstacle.isPresent());
         groups.setDisable(obstacle.isPresent());
         List.of(head, cards, weather).forEach(part -> {
-            part.setVisible(isLab);
-            part.setManaged(isLab);
+            Parts.show(part, isLab);
         });
         report.setPlaceholder(messages.get(isLab ? "story.none" : "story.none.remote"));
         // a server may name a thousand hosts, and making a card takes a hundredth of a second
@@ -153,8 +151,7 @@ public final class ChaosView extends VBox {
                     .setAll(hosts.stream()
                             .flatMap(host -> host.wrong().stream().map(fault -> line(host, fault, isPossible)))
                             .toList());
-            setVisible(!getChildren().isEmpty());
-            setManaged(isVisible());
+            Parts.show(this, !getChildren().isEmpty());
         }
 
         private HBox line(HostControl host, Fault.Lasting fault, boolean isPossible) {

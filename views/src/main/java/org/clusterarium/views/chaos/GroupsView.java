@@ -11,6 +11,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -108,10 +109,8 @@ final class GroupsView extends HBox {
 
     private void include(List<HostControl> now) {
         boolean isPossible = now.size() > 1 && now.size() <= MOST_HOSTS;
-        opener.setVisible(isPossible);
-        opener.setManaged(isPossible);
-        setVisible(isPossible && opener.isSelected());
-        setManaged(isVisible());
+        Parts.show(opener, isPossible);
+        Parts.show(this, isPossible && opener.isSelected());
     }
 
     private List<Label> chips(boolean cutOff) {

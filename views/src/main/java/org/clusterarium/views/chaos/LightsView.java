@@ -7,6 +7,7 @@ import java.util.Objects;
 import javafx.scene.layout.FlowPane;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
@@ -85,8 +86,7 @@ public final class LightsView extends FlowPane {
                         case UNKNOWN -> Tone.MUTED;
                     });
         }
-        setVisible(!lights.isEmpty());
-        setManaged(!lights.isEmpty());
+        Parts.show(this, !lights.isEmpty());
     }
 
     private String text(Light light) {

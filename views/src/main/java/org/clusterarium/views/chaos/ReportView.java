@@ -11,6 +11,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Circle;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
@@ -88,19 +89,14 @@ public final class ReportView extends VBox {
             shownStory = report.story();
             story.getChildren().setAll(report.story().stream().map(this::line).toList());
         }
-        show(none, report.story().isEmpty());
-        show(card, report.writes().isPresent() || !report.outages().isEmpty());
+        Parts.show(none, report.story().isEmpty());
+        Parts.show(card, report.writes().isPresent() || !report.outages().isEmpty());
         Pill.setTone(card, report.isBad() ? Tone.DANGER : report.story().isEmpty() ? Tone.MUTED : Tone.OK);
         writesLine.setText(report.writes().map(ChaosReport.Writes::count).orElse(""));
         lostLine.setText(report.writes().map(ChaosReport.Writes::lost).orElse(""));
         causeLine.setText(report.cause());
-        show(causeLine, !report.cause().isEmpty());
+        Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());
-    }
-
-    private static void show(Region region, boolean visible) {
-        region.setVisible(visible);
-        region.setManaged(visible);
     }
 
     private HBox line(StorySentence line) {

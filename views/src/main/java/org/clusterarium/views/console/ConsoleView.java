@@ -27,6 +27,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.console.ConsoleViewModel.Entry;
 import org.clusterarium.views.console.ConsoleViewModel.State;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.Messages;
@@ -301,10 +302,8 @@ public final class ConsoleView extends StackPane {
 
     private void showWaiting(String text, boolean isQuestion) {
         question.setText(text);
-        agree.setVisible(isQuestion);
-        agree.setManaged(isQuestion);
-        waiting.setVisible(!text.isEmpty());
-        waiting.setManaged(!text.isEmpty());
+        Parts.show(agree, isQuestion);
+        Parts.show(waiting, !text.isEmpty());
     }
 
     private void write(ListChangeListener.Change<? extends Entry> change) {

@@ -27,8 +27,7 @@ public final class Panel extends VBox {
 
     /** Shows or hides the title row with all controls in it. */
     public void showHeader(boolean shown) {
-        header.setVisible(shown);
-        header.setManaged(shown);
+        Parts.show(header, shown);
     }
 
     /** Adds controls right after the title. */

@@ -16,6 +16,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Brief;
@@ -84,8 +85,8 @@ public final class DoctorView extends VBox {
 
     private void show(DoctorViewModel.State state) {
         // looks that the user did not ask for must not move what is being read
-        present(progress, state.isExamining() && state.report().isEmpty());
-        present(operating, state.isOperating());
+        Parts.show(progress, state.isExamining() && state.report().isEmpty());
+        Parts.show(operating, state.isOperating());
         examine.setDisable(state.isExamining());
         title.setText(
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
@@ -93,7 +94,7 @@ public final class DoctorView extends VBox {
                 .map(reason -> texts.get("failed", reason)
                         + (state.report().isPresent() ? "\n" + texts.get("failed.stale") : ""))
                 .orElse(""));
-        present(failure, state.failure().isPresent());
+        Parts.show(failure, state.failure().isPresent());
         boolean nothing = state.report().isEmpty()
                 && !state.isExamining()
                 && state.failure().isEmpty();
@@ -113,11 +114,6 @@ public final class DoctorView extends VBox {
 
     private static DoctorReport withoutTitle(DoctorReport report) {
         return report.at("");
-    }
-
-    private static void present(Node node, boolean isPresent) {
-        node.setVisible(isPresent);
-        node.setManaged(isPresent);
     }
 
     private List<Node> parts(DoctorReport report) {

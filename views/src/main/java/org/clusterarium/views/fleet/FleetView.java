@@ -23,6 +23,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
@@ -116,8 +117,7 @@ public final class FleetView extends VBox {
         String group =
                 names.contains(viewModel.group().get()) ? viewModel.group().get() : "";
         groups.setValue(group);
-        groups.setVisible(names.size() > 1);
-        groups.setManaged(names.size() > 1);
+        Parts.show(groups, names.size() > 1);
         List<FleetRow> shown = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();

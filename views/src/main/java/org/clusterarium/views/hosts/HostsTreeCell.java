@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -121,8 +122,7 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
         pseudoClassStateChanged(LAGGING, NodeStatus.isLagging(node.figures().lagBytes()));
         String state = messages.get("badge." + node.badge().name().toLowerCase(Locale.ROOT));
         badge.setText(state);
-        badge.setVisible(node.badge() != NodeBadge.NONE);
-        badge.setManaged(node.badge() != NodeBadge.NONE);
+        Parts.show(badge, node.badge() != NodeBadge.NONE);
         badge.getStyleClass()
                 .setAll("label", "badge", "badge-" + node.badge().name().toLowerCase(Locale.ROOT));
         String role = messages.get(node.role().master() ? "role.master" : "role.replica");

@@ -13,6 +13,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** The configuration of all nodes side by side. A value can be planned for some nodes, or for all. */
@@ -57,8 +58,7 @@ public final class ConfigurationSubject implements Subject {
         CheckBox all = new CheckBox(texts.get("value.all", everywhere.size()));
         all.setSelected(true);
         boolean isChoice = here.size() < everywhere.size();
-        all.setVisible(isChoice);
-        all.setManaged(isChoice);
+        Parts.show(all, isChoice);
         Label problem = new Label();
         problem.setWrapText(true);
         problem.getStyleClass().add("obstacle");

@@ -24,6 +24,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.investigate.Report.Arrangement;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
@@ -182,8 +183,7 @@ public final class InvestigationView extends StackPane {
                             return button;
                         })
                         .toList());
-        arrangements.setVisible(all.size() > 1);
-        arrangements.setManaged(all.size() > 1);
+        Parts.show(arrangements, all.size() > 1);
     }
 
     private void arrange(boolean isWanted) {

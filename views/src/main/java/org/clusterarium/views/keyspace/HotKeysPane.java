@@ -10,6 +10,7 @@ import javafx.scene.layout.HBox;
 import org.clusterarium.model.investigate.HotKeys.Way;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.investigate.Report;
 import org.clusterarium.views.words.HotKeyWords;
@@ -85,10 +86,8 @@ final class HotKeysPane {
         }
         HotKeysViewModel.State state = viewModel.state().get();
         permit();
-        start.setVisible(!state.isSearching());
-        start.setManaged(!state.isSearching());
-        stop.setVisible(state.isSearching());
-        stop.setManaged(state.isSearching());
+        Parts.show(start, !state.isSearching());
+        Parts.show(stop, state.isSearching());
         String cost =
                 way().map(way -> words.cost(way, HotKeysViewModel.SECONDS)).orElse("");
         return state.isSearching()

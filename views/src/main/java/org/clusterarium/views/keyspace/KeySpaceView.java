@@ -21,6 +21,7 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.LargeKey;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
@@ -152,13 +153,13 @@ public final class KeySpaceView extends StackPane {
 
     private void show() {
         KeySpaceViewModel.State state = viewModel.state().get();
-        visible(hot.tools(), shown == Part.HOT);
-        visible(reading, shown != Part.HOT && !state.isReading());
-        visible(masters, state.failure().isPresent() || masters.isSelected());
-        visible(cancel, shown != Part.HOT && state.isReading());
+        Parts.show(hot.tools(), shown == Part.HOT);
+        Parts.show(reading, shown != Part.HOT && !state.isReading());
+        Parts.show(masters, state.failure().isPresent() || masters.isSelected());
+        Parts.show(cancel, shown != Part.HOT && state.isReading());
         parts.getChildren().stream()
                 .filter(button -> button.getUserData() == Part.GROWTH)
-                .forEach(button -> visible((Region) button, state.before().isPresent()));
+                .forEach(button -> Parts.show((Region) button, state.before().isPresent()));
         if (shown == Part.HOT) {
             page.note(hot.notes());
             Summary summary = hot.summary();
@@ -224,10 +225,5 @@ public final class KeySpaceView extends StackPane {
                         .orElse(List.of())
                 : List.of();
         page.showDetails(texts.get("details." + shown, row.cells().getFirst()), details.of(row, inside));
-    }
-
-    private static void visible(Region part, boolean isShown) {
-        part.setVisible(isShown);
-        part.setManaged(isShown);
     }
 }

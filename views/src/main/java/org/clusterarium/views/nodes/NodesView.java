@@ -24,6 +24,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.watch.NodeVitals;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -100,8 +101,7 @@ public final class NodesView extends StackPane {
         SortedList<NodeRow> sorted = new SortedList<>(rows);
         sorted.comparatorProperty().bind(table.comparatorProperty());
         table.setItems(sorted);
-        ruler.setVisible(false);
-        ruler.setManaged(false);
+        Parts.show(ruler, false);
         getChildren().setAll(table, ruler);
         updates = Subscription.combine(
                 ruler.fontProperty().subscribe(font -> isFitted = false),

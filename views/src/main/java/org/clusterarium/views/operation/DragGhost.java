@@ -10,6 +10,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -84,8 +85,7 @@ public final class DragGhost extends Pane {
                     .map(refusal -> messages.get("refusal." + refusal.name().toLowerCase(Locale.ROOT)))
                     .orElseGet(() -> now.target().isEmpty() ? messages.get("drag.hint") : "");
             why.setText(reason);
-            why.setVisible(!reason.isEmpty());
-            why.setManaged(!reason.isEmpty());
+            Parts.show(why, !reason.isEmpty());
             Pill.setTone(ghost, now.refusal().isPresent() ? Tone.DANGER : now.fits() ? Tone.OK : Tone.INFO);
             ghost.autosize();
         });

@@ -23,6 +23,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.FittingLabel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.FindingWords;
@@ -119,8 +120,7 @@ final class RunningView extends VBox {
         bar.setProgress(operation.fraction());
         Pill.setTone(bar, tone(now));
         figures.setWordings(figures(words, operation));
-        pace.setVisible(model.hasPace());
-        pace.setManaged(pace.isVisible());
+        Parts.show(pace, model.hasPace());
         pace.show(operation.progress().pace());
         showButtons(operation);
         showNotes(words, operation);

@@ -16,6 +16,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.operation.SurveyProgress;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.views.control.FittingLabel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -72,8 +73,7 @@ final class StagedView extends VBox {
         Optional<StagedPlan> plan = model.staged().staged().get();
         boolean looking = model.staged().looking().get();
         if (plan.isPresent()) {
-            pace.setVisible(!plan.get().plan().movedSlots().isEmpty());
-            pace.setManaged(pace.isVisible());
+            Parts.show(pace, !plan.get().plan().movedSlots().isEmpty());
             List<Node> parts = new ArrayList<>(header(plan.get(), looking));
             if (!shape.folded().get()) {
                 Region body = new StagedBody(context, plan.get())
@@ -206,8 +206,7 @@ final class StagedView extends VBox {
             apply.setUserData(state);
             apply.setText(text);
             StripContext.allow(applyHolder, apply, obstacle.map(words::obstacle), words.get("staged.apply.help"));
-            operate.setVisible(observing);
-            operate.setManaged(observing);
+            Parts.show(operate, observing);
         }
         if (starting) {
             apply.setDisable(true);

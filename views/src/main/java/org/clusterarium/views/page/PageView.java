@@ -16,6 +16,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -56,8 +57,8 @@ public final class PageView extends HBox {
         main.setMinWidth(0);
         column.getStyleClass().addAll("panel", "page-column");
         getChildren().setAll(main);
-        show(notes, false);
-        show(tools, false);
+        Parts.show(notes, false);
+        Parts.show(tools, false);
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && getChildren().contains(column)) {
                 closeDetails();
@@ -74,19 +75,19 @@ public final class PageView extends HBox {
     public void say(String sentence, String next) {
         answer.setText(sentence);
         detail.setText(next);
-        show(detail, !next.isEmpty());
+        Parts.show(detail, !next.isEmpty());
     }
 
     /** What is missing or worth knowing besides, a line each. They can be selected and copied. */
     public void note(List<String> lines) {
         notes.getChildren().setAll(lines.stream().map(CopyableText::new).toList());
-        show(notes, !lines.isEmpty());
+        Parts.show(notes, !lines.isEmpty());
     }
 
     /** Controls between the answer and the evidence; those after {@link #gap()} stand at the right. */
     public void tools(Node... controls) {
         tools.getChildren().setAll(controls);
-        show(tools, true);
+        Parts.show(tools, true);
     }
 
     /** Room between the tools at the left and those at the right. */
@@ -130,10 +131,5 @@ public final class PageView extends HBox {
     /** What is done when the user has closed the column, such as to choose no row any more. */
     public void setOnClose(Runnable action) {
         onClose = action;
-    }
-
-    private static void show(Node part, boolean isShown) {
-        part.setVisible(isShown);
-        part.setManaged(isShown);
     }
 }

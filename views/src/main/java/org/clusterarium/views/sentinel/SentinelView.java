@@ -17,6 +17,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Panel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.sentinel.SentinelBoard.Cell;
 import org.clusterarium.views.sentinel.SentinelBoard.MasterCard;
@@ -62,8 +63,7 @@ public final class SentinelView extends VBox {
 
     private void tell(Optional<String> reason) {
         problem.setText(reason.orElse(""));
-        problem.setVisible(reason.isPresent());
-        problem.setManaged(reason.isPresent());
+        Parts.show(problem, reason.isPresent());
     }
 
     private void show(SentinelBoard board) {

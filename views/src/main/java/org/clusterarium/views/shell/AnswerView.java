@@ -17,6 +17,7 @@ import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.doctor.HealthViewModel;
@@ -88,8 +89,7 @@ final class AnswerView extends HBox {
 
     /** In a low window, the picture needs the room more than the sentence. */
     void setBrief(boolean brief) {
-        next.setVisible(!brief);
-        next.setManaged(!brief);
+        Parts.show(next, !brief);
     }
 
     /** The time at which work ends is that of the moment in which the menu is opened. */

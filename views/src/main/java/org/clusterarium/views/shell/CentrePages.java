@@ -8,6 +8,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.gossip.BeliefsView;
 import org.clusterarium.views.topology.TopologyView;
 import org.clusterarium.views.words.Messages;
@@ -34,8 +35,7 @@ final class CentrePages extends StackPane implements FrameView {
             setTerse(toBeliefs);
             setTerse(toTopology);
             boolean hasRoom = getWidth() >= BUTTON_FROM_EM * toBeliefs.getFont().getSize();
-            toBeliefs.setVisible(hasRoom && isCluster.getValue());
-            toBeliefs.setManaged(toBeliefs.isVisible());
+            Parts.show(toBeliefs, hasRoom && isCluster.getValue());
         };
         widthProperty().subscribe(width -> arrange.run());
         isCluster.subscribe(is -> {

@@ -13,6 +13,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.LabControl;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.OperationStrip;
 import org.clusterarium.views.operation.StripContext;
 import org.clusterarium.views.timeline.TimelineViewModel;
@@ -92,8 +93,7 @@ final class DeploymentView extends VBox {
 
     /** A class sees the picture, whichever page the teacher has left. */
     private void present(boolean isPresenting) {
-        bar.setVisible(!isPresenting);
-        bar.setManaged(!isPresenting);
+        Parts.show(bar, !isPresenting);
         place.hideTimeline(isPresenting);
         if (isPresenting) {
             showPicture();

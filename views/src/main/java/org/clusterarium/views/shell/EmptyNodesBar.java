@@ -9,6 +9,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -50,7 +51,6 @@ final class EmptyNodesBar extends HBox {
                         && topology.has(Capability.SLOTS)
                         && !topology.nodes().isEmpty()
                         && topology.assignedSlots().isEmpty();
-        setVisible(uncreated);
-        setManaged(uncreated);
+        Parts.show(this, uncreated);
     }
 }

@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -52,15 +53,13 @@ final class NoticeView extends HBox {
     }
 
     private void show(Optional<Notice> notice) {
-        setVisible(notice.isPresent());
-        setManaged(notice.isPresent());
+        Parts.show(this, notice.isPresent());
         timer.stop();
         notice.ifPresent(news -> {
             text.setText(news.text());
             setAccessibleText(news.text());
             Pill.setTone(this, news.severity() == Notice.Severity.WARNING ? Pill.Tone.WARN : Pill.Tone.INFO);
-            step.setVisible(news.step().isPresent());
-            step.setManaged(step.isVisible());
+            Parts.show(step, news.step().isPresent());
             news.step()
                     .ifPresentOrElse(
                             next -> {

@@ -13,6 +13,7 @@ import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.chaos.ReportView;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.doctor.DoctorView;
 import org.clusterarium.views.doctor.DoctorViewModel;
 import org.clusterarium.views.inspector.InspectorView;
@@ -85,8 +86,7 @@ final class StateColumn extends StackPane {
         boolean isTold =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
                         && window.moment().snapshot().get().hosts().size() <= MOST_HOSTS;
-        next.setVisible(isTold);
-        next.setManaged(isTold);
+        Parts.show(next, isTold);
         if (isTold) {
             next.pulse(elapsedWallMicros);
         }

@@ -28,6 +28,7 @@ import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.Reasons;
@@ -193,8 +194,7 @@ final class TopBarView extends HBox {
 
     /** What concerns the deployment shown is hidden on the page of all deployments. */
     private void appear(Region part, boolean isNeeded) {
-        part.setVisible(isNeeded && !(window.page().get() instanceof Page.All));
-        part.setManaged(part.isVisible());
+        Parts.show(part, isNeeded && !(window.page().get() instanceof Page.All));
     }
 
     private void updatePicker() {

@@ -15,6 +15,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.fleet.FleetView;
 import org.clusterarium.views.lesson.LessonView;
 import org.clusterarium.views.operation.ConfirmView;
@@ -81,8 +82,7 @@ final class WindowContent extends StackPane {
                 .flatMap(Scene::focusOwnerProperty)
                 .subscribe((before, after) -> keepFromCovered(page, before, after)));
         subscriptions.add(window.presenting().subscribe(isPresenting -> {
-            topBar.setVisible(!isPresenting);
-            topBar.setManaged(!isPresenting);
+            Parts.show(topBar, !isPresenting);
             foot = isPresenting ? Optional.of(new PresentationFoot(window, language)) : Optional.empty();
             page.setBottom(foot.orElse(null));
             page.pseudoClassStateChanged(PRESENTED, isPresenting);

@@ -13,6 +13,7 @@ import javafx.scene.layout.HBox;
 import javafx.util.StringConverter;
 import org.clusterarium.model.plan.Measure;
 import org.clusterarium.model.watch.SlotReadings;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -69,23 +70,18 @@ final class HeatBar extends HBox {
     /** Called once per frame. */
     void update() {
         Optional<SlotHeat> heat = viewModel.heat().get();
-        show(pause, !viewModel.isByOwner() && viewModel.obstacle().isEmpty());
+        Parts.show(pause, !viewModel.isByOwner() && viewModel.obstacle().isEmpty());
         HeatScale now = heat.map(SlotHeat::scale).orElse(HeatScale.EMPTY);
         if (!now.equals(shown)) {
             shown = now;
             scale.getChildren().setAll(heat.map(this::steps).orElse(List.of()));
         }
-        show(scale, !now.bounds().isEmpty());
+        Parts.show(scale, !now.bounds().isEmpty());
         String text = remark(heat);
         if (!text.equals(note.getText())) {
             note.setText(text);
         }
-        show(note, !text.isEmpty());
-    }
-
-    private static void show(Node node, boolean visible) {
-        node.setVisible(visible);
-        node.setManaged(visible);
+        Parts.show(note, !text.isEmpty());
     }
 
     private List<Node> steps(SlotHeat heat) {

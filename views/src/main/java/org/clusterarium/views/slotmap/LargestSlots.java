@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
@@ -51,8 +52,7 @@ final class LargestSlots extends MenuButton {
                 .heat()
                 .get()
                 .filter(heat -> !heat.scale().bounds().isEmpty());
-        setVisible(known.isPresent());
-        setManaged(known.isPresent());
+        Parts.show(this, known.isPresent());
         known.map(heat -> heat.readings().measure().name().toLowerCase(Locale.ROOT))
                 .ifPresent(measure -> setText(messages.get("largest." + measure)));
     }

@@ -11,7 +11,6 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;
-import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
@@ -35,6 +34,7 @@ import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Panel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -184,8 +184,8 @@ public final class SlotMapView extends StackPane implements FrameView {
         heatBar.update();
         largest.update();
         boolean high = getHeight() >= LEGEND_FROM * canvas.palette().zoom();
-        show(colours, high);
-        show(skew, skew.update(viewModel.heat().heat().get(), this::names) && high);
+        Parts.show(colours, high);
+        Parts.show(skew, skew.update(viewModel.heat().heat().get(), this::names) && high);
         if (isNeedsLayout()) {
             // a legend that has grown takes its room before the map is painted, or the map of this frame were cut off
             applyCss();
@@ -194,7 +194,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         painter.draw(viewModel, scale);
         OwnershipMap ownership = viewModel.ownership();
         canvas.setVisible(ownership.isKnown());
-        show(
+        Parts.show(
                 coverage,
                 // what is as it should be is not said everywhere
                 ownership.isKnown()
@@ -206,11 +206,6 @@ public final class SlotMapView extends StackPane implements FrameView {
             read();
         }
         frameTimer.record(System.nanoTime() - start);
-    }
-
-    private static void show(Node node, boolean visible) {
-        node.setVisible(visible);
-        node.setManaged(visible);
     }
 
     private NodeNames names() {

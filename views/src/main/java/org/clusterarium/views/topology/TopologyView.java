@@ -25,6 +25,7 @@ import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Panel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.Cargo;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
@@ -182,8 +183,7 @@ public final class TopologyView extends StackPane implements FrameView {
     /** Servers outside a cluster have no bus. */
     private void showBus(boolean isThere) {
         for (Node node : List.of(legend, rate)) {
-            node.setVisible(isThere);
-            node.setManaged(isThere);
+            Parts.show(node, isThere);
         }
     }
 

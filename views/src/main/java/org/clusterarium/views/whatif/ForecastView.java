@@ -4,7 +4,6 @@ import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Hyperlink;
@@ -19,6 +18,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.NumberSpinner;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.metrics.BarsChart;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.whatif.ForecastViewModel.Answer;
@@ -63,14 +63,14 @@ final class ForecastView extends VBox {
         outdated.setText(texts.get("outdated"));
         outdated.getStyleClass().add("forecast-outdated");
         wrapped(outdated);
-        subscriptions.add(viewModel.isOutdated().subscribe(is -> show(outdated, is)));
+        subscriptions.add(viewModel.isOutdated().subscribe(is -> Parts.show(outdated, is)));
         fillProgress();
         getChildren().setAll(palette, title, timeoutRow(), cut(), buttons(), progressRow, problem, answer, answers);
-        subscriptions.add(viewModel.isOffered().subscribe(offered -> show(this, offered)));
+        subscriptions.add(viewModel.isOffered().subscribe(offered -> Parts.show(this, offered)));
         subscriptions.add(viewModel.progress().subscribe(this::showProgress));
         subscriptions.add(viewModel.problem().subscribe(text -> {
             problem.setText(text);
-            show(problem, !text.isEmpty());
+            Parts.show(problem, !text.isEmpty());
         }));
         subscriptions.add(viewModel.shown().subscribe(this::showAnswer));
         subscriptions.add(viewModel.answers().subscribe(this::showAnswers));
@@ -99,7 +99,7 @@ final class ForecastView extends VBox {
         HBox row = new HBox(label, timeout);
         row.getStyleClass().add("whatif-head");
         subscriptions.add(viewModel.timeoutKind().subscribe(kind -> {
-            show(row, kind != TimeoutKind.NONE);
+            Parts.show(row, kind != TimeoutKind.NONE);
             label.setText(texts.get("timeout." + kind.name()));
         }));
         return row;
@@ -141,7 +141,7 @@ final class ForecastView extends VBox {
     }
 
     private void showProgress(Optional<Progress> now) {
-        show(progressRow, now.isPresent());
+        Parts.show(progressRow, now.isPresent());
         now.ifPresent(how -> {
             progress.setProgress((double) how.done() / how.wanted());
             progressText.setText(texts.get(
@@ -154,7 +154,7 @@ final class ForecastView extends VBox {
 
     private void showAnswer(Optional<Answer> shown) {
         answer.getChildren().clear();
-        show(answer, shown.isPresent());
+        Parts.show(answer, shown.isPresent());
         shown.ifPresent(known -> {
             Label question = wrapped(new Label(known.title()));
             question.getStyleClass().addAll("muted", "small");
@@ -178,7 +178,7 @@ final class ForecastView extends VBox {
     private void showAnswers(List<Answer> all) {
         answers.getChildren().clear();
         // one answer is shown in full above
-        show(answers, all.size() > 1);
+        Parts.show(answers, all.size() > 1);
         for (int i = 0; i < all.size(); i++) {
             Answer one = all.get(i);
             Hyperlink title = new Hyperlink(one.title());
@@ -189,11 +189,6 @@ final class ForecastView extends VBox {
             brief.setMinWidth(USE_PREF_SIZE);
             answers.addRow(i, title, brief);
         }
-    }
-
-    static void show(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
     }
 
     private static Label wrapped(Label label) {

@@ -18,6 +18,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
@@ -77,8 +78,8 @@ public final class WhatIfView extends VBox {
                 viewModel.outlook().subscribe(this::showForecast),
                 viewModel.knowledge().subscribe(this::showKnowledge),
                 viewModel.hasSlots().subscribe(offered -> {
-                    ForecastView.show(coverage, offered);
-                    ForecastView.show(knowledge, offered);
+                    Parts.show(coverage, offered);
+                    Parts.show(knowledge, offered);
                 }));
     }
 

@@ -21,6 +21,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /**
@@ -57,7 +58,7 @@ public final class FormPane extends VBox {
         problem.setWrapText(true);
         problem.setMinHeight(USE_PREF_SIZE);
         problem.getStyleClass().add("wizard-problem");
-        shown(problem, false);
+        Parts.show(problem, false);
         problems.put(name, problem);
         controls.put(name, control);
         VBox field = new VBox(above);
@@ -150,7 +151,7 @@ public final class FormPane extends VBox {
         note.setWrapText(true);
         note.setMinHeight(USE_PREF_SIZE);
         note.getStyleClass().add("wizard-note");
-        shown(note, !note.getText().isEmpty());
+        Parts.show(note, !note.getText().isEmpty());
         return note;
     }
 
@@ -164,7 +165,7 @@ public final class FormPane extends VBox {
     /** A sentence that is there only while a condition holds. */
     public Label sentence(String key, ObservableValue<Boolean> condition) {
         Label sentence = sentence(key);
-        condition.subscribe(holds -> shown(sentence, holds));
+        condition.subscribe(holds -> Parts.show(sentence, holds));
         return sentence;
     }
 
@@ -197,26 +198,21 @@ public final class FormPane extends VBox {
         Node control = controls.get(name);
         if (control != null && control.getParent() != null) {
             Node field = control.getParent();
-            condition.subscribe(holds -> shown(field, holds));
+            condition.subscribe(holds -> Parts.show(field, holds));
         }
-    }
-
-    static void shown(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
     }
 
     /** Shows what is wrong beside its field, and nothing beside all others. */
     void show(WizardDraft draft) {
         problems.values().forEach(label -> {
             label.setText("");
-            shown(label, false);
+            Parts.show(label, false);
         });
         if (draft instanceof WizardDraft.Problem(String field, String text)) {
             Label label = problems.get(field);
             if (label != null) {
                 label.setText(text);
-                shown(label, true);
+                Parts.show(label, true);
             }
         }
     }

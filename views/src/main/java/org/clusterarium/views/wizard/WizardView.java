@@ -26,6 +26,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.words.Messages;
 
@@ -94,7 +95,7 @@ public final class WizardView extends StackPane {
         fill();
         addEventFilter(KeyEvent.KEY_PRESSED, this::onEscape);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onEnter);
-        patience.setOnFinished(event -> FormPane.shown(loading, true));
+        patience.setOnFinished(event -> Parts.show(loading, true));
         subscribe();
     }
 
@@ -190,8 +191,8 @@ public final class WizardView extends StackPane {
     private void showLook() {
         WizardViewModel.Look look = viewModel.looking().get();
         patience.stop();
-        FormPane.shown(loading, false);
-        FormPane.shown(failed, look == WizardViewModel.Look.FAILED);
+        Parts.show(loading, false);
+        Parts.show(failed, look == WizardViewModel.Look.FAILED);
         boolean first = form.isEmpty();
         content.setVisible(look != WizardViewModel.Look.FAILED && !(first && look == WizardViewModel.Look.LOADING));
         content.setDisable(look == WizardViewModel.Look.LOADING);
@@ -210,7 +211,7 @@ public final class WizardView extends StackPane {
             pageCount.setText(request.pages() == 1 ? "" : texts.get("page", page + 1, request.pages()));
             boolean last = page == request.pages() - 1;
             next.setText(texts.get(last ? "button.stage" : "button.next"));
-            FormPane.shown(back, request.pages() > 1);
+            Parts.show(back, request.pages() > 1);
             if (viewModel.looking().get() == WizardViewModel.Look.READY) {
                 FormPane made = forms.apply(request, page);
                 form = Optional.of(made);
@@ -226,8 +227,8 @@ public final class WizardView extends StackPane {
     private void show(WizardViewModel.Told told) {
         form.ifPresent(shown -> shown.show(told.draft()));
         told.story().ifPresent(preview::show);
-        FormPane.shown(preview, told.story().isPresent());
-        FormPane.shown(hint, told.story().isEmpty());
+        Parts.show(preview, told.story().isPresent());
+        Parts.show(hint, told.story().isEmpty());
         hint.setText(
                 switch (told.draft()) {
                     case WizardDraft.Missing(String text) -> text;
