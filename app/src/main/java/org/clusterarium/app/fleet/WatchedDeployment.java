@@ -1,5 +1,6 @@
 package org.clusterarium.app.fleet;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,8 @@ import org.clusterarium.model.health.Examination;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -30,6 +33,10 @@ final class WatchedDeployment {
     private final Deployment deployment;
     private final HealthJudge judge = new HealthJudge();
     private final DayLog day = new DayLog();
+    private final IncidentTracker tracker = new IncidentTracker();
+    private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
+    private Optional<Incident> recordedIncident = Optional.empty();
+    private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
     private long lookedMicros = Long.MIN_VALUE / 2;
@@ -70,29 +77,64 @@ final class WatchedDeployment {
             // without the settings of the servers, the first answer would often be wrong
             return Optional.empty();
         }
+        hasNews |= takeRecorded(now);
         if (!hasNews && micros - judgedMicros < FIGURES_MICROS && Examination.isAlike(judged, now)) {
-            return Optional.empty();
+            return status.flatMap(before -> track(now, before));
         }
         judged = now;
         judgedMicros = micros;
         Diagnosis made = judge.diagnose(now, deployment, true, Map.of());
         Standing standing = HealthJudge.stand(made, now, underWay, allowances.apply(deployment.name()));
-        status = Optional.of(describe(now, made, standing));
+        tracked = now;
+        tracker.note(now, standing.health());
+        status = Optional.of(describe(now, Figures.of(now, made.observation()), standing));
         return status;
+    }
+
+    /** The tracker needs every poll, also one that leaves the state as it is. Empty if the incidents stay the same. */
+    private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
+        if (now != tracked) {
+            tracked = now;
+            tracker.note(now, before.standing().health());
+            if (!tracker.incidents().equals(before.incidents())) {
+                status = Optional.of(describe(now, before.figures(), before.standing()));
+                return status;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Reads the history once, on another thread. Returns whether that has ended since the last call. */
+    private boolean takeRecorded(DeploymentSnapshot now) {
+        if (status.isEmpty()) {
+            reading = deployment
+                    .history()
+                    .map(history -> CompletableFuture.supplyAsync(
+                            () -> RecordedDay.read(history, name(), now), Thread::startVirtualThread));
+        }
+        Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone)
+                .map(done -> done.exceptionally(failure -> RecordedDay.NONE).join());
+        read.ifPresent(recorded -> {
+            reading = Optional.empty();
+            day.remember(recorded.slices());
+            recordedIncident = recorded.lastIncident();
+        });
+        return read.isPresent();
     }
 
     private boolean isFirstLook() {
         return status.isEmpty() && lookedAt != DeploymentSnapshot.EMPTY;
     }
 
-    private DeploymentStatus describe(DeploymentSnapshot now, Diagnosis made, Standing standing) {
+    private DeploymentStatus describe(DeploymentSnapshot now, Figures figures, Standing standing) {
         HealthState state = standing.health().state();
-        Figures figures = Figures.of(now, made.observation());
         day.note(now.timeMicros(), state, figures.commandsPerSecond());
         long since = status.filter(before -> before.state() == state)
                 .map(DeploymentStatus::sinceMicros)
                 .orElse(now.timeMicros());
-        return new DeploymentStatus(deployment.name(), standing, since, now, figures, day.slices(), day.lastOutage());
+        List<Incident> incidents = tracker.incidents();
+        Optional<Incident> last = incidents.isEmpty() ? recordedIncident : Optional.of(incidents.getLast());
+        return new DeploymentStatus(name(), standing, since, now, figures, day.slices(), incidents, last);
     }
 
     private Optional<OperationState> underWay() {

@@ -82,12 +82,23 @@ public final class HistoryStore implements History, AutoCloseable {
 
     /** Adds an incident, or replaces the one that began at the same time. */
     public void put(String deployment, Incident incident) throws IOException {
+        replace(deployment, incident.startMicros(), incident);
+    }
+
+    /** Adds an incident in the place of the one that began at another time. */
+    public void replace(String deployment, long startMicros, Incident incident) throws IOException {
         StringBuilder text = new StringBuilder();
         INCIDENTS.write(incident, text);
         writer.change(connection -> {
-            try (PreparedStatement insert =
-                    connection.prepareStatement("insert or replace into incident values(?, ?, ?, ?)")) {
-                insert.setLong(1, deployment(connection, deployment));
+            try (PreparedStatement delete =
+                            connection.prepareStatement("delete from incident where deployment = ? and start = ?");
+                    PreparedStatement insert =
+                            connection.prepareStatement("insert or replace into incident values(?, ?, ?, ?)")) {
+                long owner = deployment(connection, deployment);
+                delete.setLong(1, owner);
+                delete.setLong(2, startMicros);
+                delete.executeUpdate();
+                insert.setLong(1, owner);
                 insert.setLong(2, incident.startMicros());
                 insert.setObject(
                         3,

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The right to carry an operation out, which one part of one process has at a time. It is a lock on a file beside the journal, without content:
+ * The right to carry an operation out or to write a file, which one part of one process has at a time. It is a lock on a file beside the journal, without content:
  * on Linux and macOS a process loses its lock on a file as soon as it closes any channel to it ({@code fcntl(2)}).
  */
-final class JournalLock implements AutoCloseable {
+public final class JournalLock implements AutoCloseable {
     private static final String SUFFIX = ".lock";
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
     /** Far behind the text, which others may then read on every system. */
@@ -60,6 +60,19 @@ final class JournalLock implements AutoCloseable {
             }
             OURS.remove(file);
             throw e;
+        }
+    }
+
+    /**
+     * The lock of a file; empty if another process has it.
+     *
+     * @throws IOException if the lock cannot be written
+     */
+    public static Optional<JournalLock> ifFree(Path file) throws IOException {
+        try {
+            return Optional.of(take(file));
+        } catch (InUseException taken) {
+            return Optional.empty();
         }
     }
 

@@ -1,7 +1,6 @@
 package org.clusterarium.app.window;
 
 import java.io.IOException;
-import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.clusterarium.app.console.RemoteAccess;
-import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.fleet.Recorder;
 import org.clusterarium.app.operation.OperationService;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.NodeSecret;
@@ -36,6 +35,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -46,7 +46,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final WindowViewModel window;
     private final RemoteAccess access;
     private final SettingsFile file;
-    private final HistoryStore history;
+    private final Recorder recorder;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** Ends sessions and writes files, one after the other: an ending session still writes down what happened. */
     private final ExecutorService writing =
@@ -61,7 +61,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         this.window = window;
         this.access = new RemoteAccess(properties, environment);
         this.file = new SettingsFile(SettingsLocation.settingsFile(properties, environment));
-        this.history = new HistoryStore(access.history(), Clock.systemUTC());
+        this.recorder = new Recorder(access.history(), this::warn);
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
     }
 
@@ -121,13 +121,14 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     access.audit(settings),
                     Optional.of(place -> OperationService.on(place, access.journals())));
             session.keepIn(new EventLog(access.events(), settings.name()));
-            session.offer(history);
+            session.offer(recorder.history());
             synchronized (this) {
                 if (writing.isShutdown()) {
                     session.close();
                     return;
                 }
                 open.put(settings.name(), session);
+                recorder.follow(session);
                 if (save) {
                     saved.put(settings.name(), settings.withAllowance(allowance(settings.name())));
                     writing.execute(this::saveFile);
@@ -166,9 +167,17 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         try {
             file.update(before -> new Settings(before.window(), before.lastDeployment(), saved()));
         } catch (IOException e) {
-            String problem = String.valueOf(e.getMessage());
-            window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+            warn(String.valueOf(e.getMessage()));
         }
+    }
+
+    private void warn(String problem) {
+        window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+    }
+
+    /** Records what was found about a deployment, if it is one of these connections. Never blocks. */
+    void record(DeploymentStatus status) {
+        recorder.note(status);
     }
 
     private static SecretSupplier servers(ConnectionSettings settings, Secrets secrets) {
@@ -209,7 +218,12 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             return CompletableFuture.runAsync(() -> {}, writing);
         }
         window.onWindowThread(() -> window.remove(session));
-        return CompletableFuture.runAsync(session::close, writing);
+        return CompletableFuture.runAsync(
+                () -> {
+                    recorder.leave(name);
+                    session.close();
+                },
+                writing);
     }
 
     @Override
@@ -251,6 +265,6 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         }
         threads.shutdown();
         writing.close();
-        history.close();
+        recorder.close();
     }
 }

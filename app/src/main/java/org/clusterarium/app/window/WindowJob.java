@@ -88,6 +88,7 @@ final class WindowJob {
                 OwnLabs labs = new OwnLabs(window);
                 RemoteConnections connections = new RemoteConnections(window, properties, environment);
                 FleetWatch fleet = new FleetWatch(connections::allowance)) {
+            fleet.onStatus(connections::record);
             ProgramActions program = new ProgramActions(ProductVersion.lines(), lifecycle::start, host::close);
             window.onWindowThread(labs::install);
             window.onWindowThread(() -> judgeAll(window, fleet));

@@ -33,8 +33,8 @@ class FleetWatchTest {
             Eventually.isTrue(
                     "and its end",
                     () -> only(fleet)
-                            .lastOutage()
-                            .filter(outage -> outage.endMicros().isPresent())
+                            .lastIncident()
+                            .filter(incident -> incident.refusalMicros().isPresent())
                             .isPresent());
             assertThat(only(fleet).name()).isEqualTo("orders");
             assertThat(only(fleet).figures().nodesUp()).isEqualTo(4);

@@ -7,18 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.DownState;
-import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -107,20 +103,9 @@ public final class SnapshotCheck {
             }
         }
         if (witnesses.isEmpty()) {
-            now.sentinels().all().stream()
-                    .filter(sentinel -> sentinel.answers()
-                            && sentinel.masters().stream().anyMatch(master -> isDown(silent, master)))
-                    .forEach(sentinel -> witnesses.add(sentinel.key()));
+            now.sentinels().holdingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
         return witnesses;
-    }
-
-    private static boolean isDown(ClusterNode server, MasterReport master) {
-        return Stream.concat(
-                        Stream.of(master.instance()), master.replicas().stream().map(ReplicaReport::instance))
-                .anyMatch(one ->
-                        one.address().hostAndPort().equals(server.address().hostAndPort())
-                                && one.state() != DownState.UP);
     }
 
     /** Masters that answer, and whose slots are not served: they hold the cluster for down. */

@@ -2,14 +2,14 @@ package org.clusterarium.model.health;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
 
-/** The last 24 hours of a deployment in slices of ten minutes, and its last outage. Pure; not thread-safe. */
+/** The last 24 hours of a deployment in slices of ten minutes. Pure; not thread-safe. */
 public final class DayLog {
     /** Length of a slice in microseconds. */
     public static final long SLICE_MICROS = 600_000_000L;
@@ -25,21 +25,36 @@ public final class DayLog {
      */
     public record Slice(long startMicros, OptionalDouble commandsPerSecond, HealthState worst) {}
 
-    /** @param endMicros empty while it lasts */
-    public record Outage(long startMicros, OptionalLong endMicros) {}
-
     private final Deque<Slice> complete = new ArrayDeque<>();
     private long startMicros;
-    private long silentMicros;
     private HealthState worst = HealthState.HEALTHY;
     private double sum;
     private int count;
-    private Optional<Outage> outage = Optional.empty();
 
-    /** Takes over what was written down before this program started. */
-    public void remember(List<Slice> earlier, Optional<Outage> last) {
-        earlier.forEach(complete::addLast);
-        outage = outage.or(() -> last);
+    /**
+     * The slices of a day that was recorded.
+     *
+     * @param commandsPerSecond of each slice since {@code fromMicros}; {@link Double#NaN} where nothing was recorded
+     */
+    public static List<Slice> recorded(long fromMicros, double[] commandsPerSecond, List<Incident> incidents) {
+        List<Slice> slices = new ArrayList<>();
+        for (int i = 0; i < commandsPerSecond.length; i++) {
+            long start = fromMicros + i * SLICE_MICROS;
+            HealthState worst = incidents.stream()
+                    .filter(one -> one.startMicros() >= start && one.startMicros() < start + SLICE_MICROS)
+                    .map(Incident::worst)
+                    .min(Comparator.naturalOrder())
+                    .orElse(HealthState.HEALTHY);
+            if (!Double.isNaN(commandsPerSecond[i])) {
+                slices.add(new Slice(start, OptionalDouble.of(commandsPerSecond[i]), worst));
+            }
+        }
+        return slices;
+    }
+
+    /** Takes over what was recorded before the first slice of this log; in order of time. */
+    public void remember(List<Slice> earlier) {
+        earlier.reversed().forEach(complete::addFirst);
     }
 
     /** Notes how the deployment is at a moment; moments come in order of time. */
@@ -62,16 +77,6 @@ public final class DayLog {
         while (!complete.isEmpty() && complete.getFirst().startMicros() <= start - SLICES * SLICE_MICROS) {
             complete.removeFirst();
         }
-        long wasSilent = silentMicros;
-        boolean lasts = outage.filter(last -> last.endMicros().isEmpty()).isPresent();
-        // a master that has just failed does not answer; only later the others agree that it has failed
-        silentMicros = state != HealthState.UNKNOWN ? 0 : silentMicros == 0 ? nowMicros : silentMicros;
-        if (state == HealthState.OUTAGE && !lasts) {
-            outage = Optional.of(new Outage(wasSilent > 0 ? wasSilent : nowMicros, OptionalLong.empty()));
-        } else if (state != HealthState.OUTAGE && state != HealthState.UNKNOWN && lasts) {
-            // nothing is known of a deployment that does not answer: its outage may last
-            outage = outage.map(last -> new Outage(last.startMicros(), OptionalLong.of(nowMicros)));
-        }
     }
 
     private Slice current() {
@@ -85,10 +90,5 @@ public final class DayLog {
             all.add(current());
         }
         return List.copyOf(all);
-    }
-
-    /** Empty if none is known. */
-    public Optional<Outage> lastOutage() {
-        return outage;
     }
 }

@@ -1,5 +1,6 @@
 package org.clusterarium.model.incident;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -11,10 +12,10 @@ import org.clusterarium.model.topology.NodeId;
  * A time in which a deployment was worse off than before, told by what was observed.
  *
  * @param startMicros in microseconds of Unix time
- * @param endMicros when the deployment was as well as before; empty while it lasts
+ * @param endMicros when the deployment was as well as before, or when the program stopped watching; empty while it lasts
  * @param worst state in that time
  * @param facts in order of time
- * @param addresses of the servers that the facts name
+ * @param addresses of the servers and Sentinels in that time
  */
 public record Incident(
         long startMicros,
@@ -25,5 +26,35 @@ public record Incident(
     public Incident {
         facts = List.copyOf(facts);
         addresses = Map.copyOf(addresses);
+    }
+
+    /** The same, ended because the program stopped watching at this moment. */
+    public Incident interrupted(long lastSeenMicros) {
+        long end = Math.max(
+                lastSeenMicros, facts.isEmpty() ? startMicros : facts.getLast().timeMicros());
+        List<IncidentFact> all = new ArrayList<>(facts);
+        all.add(new IncidentFact.NotWatched(end));
+        return new Incident(startMicros, OptionalLong.of(end), worst, all, addresses);
+    }
+
+    /** Whether it was seen to end. */
+    public boolean isResolved() {
+        return endMicros.isPresent() && facts.stream().noneMatch(IncidentFact.NotWatched.class::isInstance);
+    }
+
+    /** The longest time in which writes were seen to be refused, in microseconds; empty if they were not, or if that has not ended. */
+    public OptionalLong refusalMicros() {
+        List<IncidentFact.Lasting> refusals = facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.WritesRefused
+                        || fact instanceof IncidentFact.ClusterDown
+                        || (fact instanceof IncidentFact.Found found
+                                && found.finding().state() == HealthState.OUTAGE))
+                .map(IncidentFact.Lasting.class::cast)
+                .toList();
+        return refusals.stream().anyMatch(fact -> fact.untilMicros().isEmpty())
+                ? OptionalLong.empty()
+                : refusals.stream()
+                        .mapToLong(fact -> fact.untilMicros().getAsLong() - fact.timeMicros())
+                        .max();
     }
 }

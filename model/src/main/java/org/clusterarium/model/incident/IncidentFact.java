@@ -1,6 +1,7 @@
 package org.clusterarium.model.incident;
 
 import java.util.OptionalLong;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 
@@ -8,6 +9,12 @@ import org.clusterarium.model.topology.NodeId;
 public sealed interface IncidentFact {
     /** When it happened, or began. */
     long timeMicros();
+
+    /** What goes on for a while. */
+    sealed interface Lasting extends IncidentFact {
+        /** Empty while it lasts, and if the program stopped watching before its end. */
+        OptionalLong untilMicros();
+    }
 
     /** A master stopped answering. */
     @WireName("MasterFailed")
@@ -20,25 +27,40 @@ public sealed interface IncidentFact {
     /**
      * Clients could not write.
      *
-     * @param slots that refused writes, at most at the same time; 0 outside a cluster, where it means all keys of a master
-     * @param untilMicros empty while it lasts
+     * @param slots of the failed master; 0 outside a cluster, where it means all keys of a master
      */
     @WireName("WritesRefused")
-    record WritesRefused(long timeMicros, int slots, OptionalLong untilMicros) implements IncidentFact {}
+    record WritesRefused(long timeMicros, int slots, OptionalLong untilMicros) implements Lasting {}
 
     /** A replica became master in the place of another. */
     @WireName("TookOver")
     record TookOver(long timeMicros, NodeId replica, NodeId master) implements IncidentFact {}
 
-    /**
-     * A master that had a replica had none that answered.
-     *
-     * @param untilMicros empty while it lasts
-     */
+    /** A master had lost its last replica, or had taken over without one. */
     @WireName("WithoutReplica")
-    record WithoutReplica(long timeMicros, NodeId master, OptionalLong untilMicros) implements IncidentFact {}
+    record WithoutReplica(long timeMicros, NodeId master, OptionalLong untilMicros) implements Lasting {}
 
     /** A server that had failed answered again. */
     @WireName("Returned")
     record Returned(long timeMicros, NodeId node) implements IncidentFact {}
+
+    /** Other servers or Sentinels lost a server that still answered this program. The time is when they said so. */
+    @WireName("CutOff")
+    record CutOff(long timeMicros, NodeId node) implements IncidentFact {}
+
+    /** Nodes said {@code cluster_state:fail}. */
+    @WireName("ClusterDown")
+    record ClusterDown(long timeMicros, OptionalLong untilMicros) implements Lasting {}
+
+    /** No server answered this program. */
+    @WireName("NoAnswer")
+    record NoAnswer(long timeMicros, OptionalLong untilMicros) implements Lasting {}
+
+    /** The health check found something new that the failure of a server does not explain. */
+    @WireName("Found")
+    record Found(long timeMicros, Finding finding, OptionalLong untilMicros) implements Lasting {}
+
+    /** The program stopped watching before the incident was over. */
+    @WireName("NotWatched")
+    record NotWatched(long timeMicros) implements IncidentFact {}
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the Sentinels of a deployment say, each for itself: a failover is nothing but several opinions.
@@ -201,5 +202,18 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                     .forEach(server -> addresses.put(AddressId.of(server), server));
         }
         return addresses;
+    }
+
+    /** The Sentinels that answer and say that the server is down. */
+    public List<SentinelReport> holdingDown(NodeAddress server) {
+        return all.stream()
+                .filter(sentinel -> sentinel.answers()
+                        && sentinel.masters().stream()
+                                .flatMap(master -> Stream.concat(
+                                        Stream.of(master.instance()),
+                                        master.replicas().stream().map(ReplicaReport::instance)))
+                                .anyMatch(one -> one.state() != DownState.UP
+                                        && one.address().hostAndPort().equals(server.hostAndPort())))
+                .toList();
     }
 }

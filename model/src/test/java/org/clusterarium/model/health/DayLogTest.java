@@ -3,10 +3,11 @@ package org.clusterarium.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
 import org.junit.jupiter.api.Test;
 
 class DayLogTest {
@@ -38,35 +39,15 @@ class DayLogTest {
     }
 
     @Test
-    void anOutageLastsUntilClientsCanWriteAgain() {
-        day.note(SLICE, HealthState.OUTAGE, OptionalDouble.empty());
-        day.note(SLICE + 5, HealthState.UNKNOWN, OptionalDouble.empty());
-
-        assertThat(day.lastOutage()).contains(new DayLog.Outage(SLICE, OptionalLong.empty()));
-
-        day.note(SLICE + 9, HealthState.AT_RISK, OptionalDouble.empty());
-
-        assertThat(day.lastOutage()).contains(new DayLog.Outage(SLICE, OptionalLong.of(SLICE + 9)));
-    }
-
-    @Test
-    void anOutageBeginsWhenTheMasterStopsAnswering() {
-        day.note(SLICE, HealthState.HEALTHY, OptionalDouble.empty());
-        day.note(SLICE + 2, HealthState.UNKNOWN, OptionalDouble.empty());
-        day.note(SLICE + 3, HealthState.UNKNOWN, OptionalDouble.empty());
-        day.note(SLICE + 5, HealthState.OUTAGE, OptionalDouble.empty());
-
-        assertThat(day.lastOutage()).contains(new DayLog.Outage(SLICE + 2, OptionalLong.empty()));
-    }
-
-    @Test
-    void whatWasWrittenDownEarlierComesFirst() {
-        DayLog.Slice earlier = new DayLog.Slice(SLICE, OptionalDouble.of(1), HealthState.HEALTHY);
-        DayLog.Outage outage = new DayLog.Outage(5, OptionalLong.of(7));
-        day.remember(List.of(earlier), Optional.of(outage));
+    void whatWasRecordedEarlierComesFirst() {
+        Incident outage = new Incident(SLICE + 5, OptionalLong.of(SLICE + 7), HealthState.OUTAGE, List.of(), Map.of());
         day.note(3 * SLICE, HealthState.HEALTHY, OptionalDouble.of(2));
+        day.remember(DayLog.recorded(0, new double[] {4, 1, Double.NaN}, List.of(outage)));
 
-        assertThat(day.slices()).first().isEqualTo(earlier);
-        assertThat(day.lastOutage()).contains(outage);
+        assertThat(day.slices())
+                .containsExactly(
+                        new DayLog.Slice(0, OptionalDouble.of(4), HealthState.HEALTHY),
+                        new DayLog.Slice(SLICE, OptionalDouble.of(1), HealthState.OUTAGE),
+                        new DayLog.Slice(3 * SLICE, OptionalDouble.of(2), HealthState.HEALTHY));
     }
 }

@@ -60,7 +60,7 @@ final class FleetTable extends TableView<FleetRow> {
         column("memory", 10, this::memory);
         column("commands", 9, row -> figure(words.commands(row)));
         chart();
-        column("outage", 9, row -> figure(words.lastOutage(row)));
+        column("outage", 9, row -> figure(words.lastIncident(row)));
     }
 
     /** With many rows, each takes one line. */

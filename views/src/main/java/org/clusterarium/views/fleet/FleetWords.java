@@ -9,14 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ConnectionLabel;
-import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.MomentWriter;
@@ -203,20 +204,24 @@ final class FleetWords {
                 .orElse("");
     }
 
-    String lastOutage(FleetRow row) {
+    String lastIncident(FleetRow row) {
         return row.status()
-                .flatMap(status -> status.lastOutage()
-                        .map(outage -> outage(outage, status.snapshot().timeMicros())))
-                .orElseGet(() -> row.status().isPresent() ? texts.get("outage.none") : "");
+                .map(status -> status.lastIncident()
+                        .map(incident -> incident(incident, status))
+                        .orElseGet(() -> texts.get("incident.none")))
+                .orElse("");
     }
 
-    private String outage(DayLog.Outage outage, long nowMicros) {
-        return outage.endMicros().isEmpty()
-                ? texts.get("outage.now")
-                : time(outage.startMicros(), nowMicros)
-                        + texts.get("comma")
-                        + quantities.duration(
-                                (outage.endMicros().getAsLong() - outage.startMicros()) / MICROS_PER_MILLI);
+    /** When it began, and how long writes were refused. */
+    private String incident(Incident incident, DeploymentStatus status) {
+        OptionalLong refused = incident.refusalMicros();
+        String start = time(incident.startMicros(), status.snapshot().timeMicros());
+        if (refused.isPresent()) {
+            return start + texts.get("comma") + quantities.duration(refused.getAsLong() / MICROS_PER_MILLI);
+        }
+        return incident.endMicros().isEmpty() && status.state() == HealthState.OUTAGE
+                ? texts.get("incident.now")
+                : start;
     }
 
     /** The time of day within a day, the day of the week within a week, otherwise the date. */

@@ -14,10 +14,11 @@ import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
@@ -32,7 +33,7 @@ class FleetViewModelTest {
     private final FleetViewModel fleet = new FleetViewModel(open, Optional::empty);
     private final FleetWords words = new FleetWords(Locale.ENGLISH, ZoneOffset.UTC);
 
-    private static DeploymentStatus status(Deployment of, HealthState state, Optional<DayLog.Outage> outage) {
+    private static DeploymentStatus status(Deployment of, HealthState state, Optional<Incident> outage) {
         DeploymentSnapshot now = of.timeline().snapshotAt(of.nowMicros());
         return new DeploymentStatus(
                 of.name(),
@@ -41,6 +42,7 @@ class FleetViewModelTest {
                 now,
                 Figures.of(now, Optional.empty()),
                 List.of(),
+                List.of(),
                 outage);
     }
 
@@ -48,7 +50,15 @@ class FleetViewModelTest {
         fleet.fleet()
                 .set(() -> List.of(
                         status(shop, ofShop, Optional.empty()),
-                        status(lab, ofLab, Optional.of(new DayLog.Outage(0, OptionalLong.of(8 * SECOND))))));
+                        status(
+                                lab,
+                                ofLab,
+                                Optional.of(new Incident(
+                                        0,
+                                        OptionalLong.empty(),
+                                        HealthState.OUTAGE,
+                                        List.of(new IncidentFact.WritesRefused(0, 1, OptionalLong.of(8 * SECOND))),
+                                        Map.of())))));
         fleet.refresh();
     }
 
@@ -89,8 +99,8 @@ class FleetViewModelTest {
         FleetRow fine = fleet.rows().get().getLast();
 
         assertThat(words.problem(silent)).startsWith("Nothing is listening on 10.0.0.7:6379");
-        assertThat(words.lastOutage(silent)).isEqualTo("none seen");
-        assertThat(words.lastOutage(fine)).endsWith(", 8.0 s");
+        assertThat(words.lastIncident(silent)).isEqualTo("none seen");
+        assertThat(words.lastIncident(fine)).endsWith(", 8.0 s");
     }
 
     @Test

@@ -2,15 +2,24 @@ package org.clusterarium.views.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.RecordFile;
+import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -39,6 +48,41 @@ class FindingWordsTest {
             all.add(words.what(finding));
         }
         assertThat(all).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void everyFactOfAnIncidentIsKeptInAFileAndTold(String language) throws ReflectiveOperationException, IOException {
+        List<IncidentFact> facts = new ArrayList<>();
+        for (Class<?> kind : WireNames.kinds(Finding.class).values()) {
+            facts.add(new IncidentFact.Found(0, (Finding) sample(kind), OptionalLong.empty()));
+        }
+        NodeId node = SampleDeployment.HOST01_6381;
+        for (OptionalLong until : List.of(OptionalLong.empty(), OptionalLong.of(7_900_000))) {
+            facts.addAll(List.of(
+                    new IncidentFact.WritesRefused(0, 5_461, until),
+                    new IncidentFact.WritesRefused(0, 0, until),
+                    new IncidentFact.WithoutReplica(0, node, until),
+                    new IncidentFact.ClusterDown(0, until),
+                    new IncidentFact.NoAnswer(0, until),
+                    new IncidentFact.Found(0, new Finding.NotAsked(node), until)));
+        }
+        facts.addAll(List.of(
+                new IncidentFact.MasterFailed(0, node),
+                new IncidentFact.ReplicaFailed(0, node),
+                new IncidentFact.CutOff(0, node),
+                new IncidentFact.TookOver(0, node, node),
+                new IncidentFact.Returned(0, node)));
+        Incident open = new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
+        RecordFile<Incident> file = new RecordFile<>("Incident", Incident.class, new TextLimits(9_999, 99_999, 99));
+        for (Incident incident : List.of(open, open.interrupted(1))) {
+            StringBuilder text = new StringBuilder();
+            file.write(incident, text);
+
+            assertThat(file.read(new StringReader(text.toString()))).isEqualTo(incident);
+            assertThat(new IncidentWords(Locale.forLanguageTag(language), ZoneOffset.UTC).lines(incident))
+                    .allSatisfy(line -> assertThat(line.text()).matches("[^{}]*[.。]"));
+        }
     }
 
     @Test
@@ -91,8 +135,14 @@ class FindingWordsTest {
                 .map(RecordComponent::getType)
                 .toArray(Class<?>[]::new);
         Constructor<?> constructor = kind.getDeclaredConstructor(types);
-        return constructor.newInstance(
-                Arrays.stream(types).map(FindingWordsTest::value).toArray());
+        return constructor.newInstance(Arrays.stream(kind.getRecordComponents())
+                .map(FindingWordsTest::value)
+                .toArray());
+    }
+
+    private static Object value(RecordComponent component) {
+        boolean isNested = component.getGenericType().getTypeName().startsWith("java.util.List<java.util.List<");
+        return isNested ? List.of(List.of(NODE)) : value(component.getType());
     }
 
     private static Object value(Class<?> type) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.LettuceClusterGateway;
@@ -18,6 +19,7 @@ import org.clusterarium.app.session.survey.NodeTroubles;
 import org.clusterarium.app.session.survey.SentinelSurvey;
 import org.clusterarium.app.session.survey.WallClock;
 import org.clusterarium.app.session.watch.ClusterSession;
+import org.clusterarium.app.session.watch.MetricRound;
 import org.clusterarium.app.session.watch.PollPlan;
 import org.clusterarium.app.session.watch.PollRhythm;
 import org.clusterarium.app.session.watch.SentinelWatch;
@@ -37,6 +39,7 @@ import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.History;
+import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.observe.GossipWitness;
 import org.clusterarium.model.observe.MonitoredGroups;
@@ -195,6 +198,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     /** The newest snapshot, EMPTY before the first poll is over. */
     public DeploymentSnapshot latest() {
         return cluster.latest();
+    }
+
+    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
+        return MetricRound.read(gateway.watcher(), lens.known()::reachable, latest());
     }
 
     /** Polls now instead of at the next interval. Never blocks. */

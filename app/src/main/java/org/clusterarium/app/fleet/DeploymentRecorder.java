@@ -1,0 +1,205 @@
+package org.clusterarium.app.fleet;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.session.remote.RemoteSession;
+import org.clusterarium.app.storage.JournalLock;
+import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+
+/** Writes the history of one deployment. What could not be written stays in memory for the next try. */
+final class DeploymentRecorder {
+    private static final long MINUTE_MICROS = 60_000_000;
+    /** Two processes that see the same incident differ by less in its start. */
+    private static final long SAME_START_MICROS = 3_000_000;
+    /** So many minutes and changes wait while the disk is full. Older ones are dropped. */
+    private static final int MOST_WAITING = 600;
+
+    private final RemoteSession session;
+    private final HistoryStore store;
+    private final Path file;
+    private final BlockingQueue<DeploymentSnapshot> changes = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Minute> minutes = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final Set<Incident> written = new HashSet<>();
+    private volatile Optional<DeploymentStatus> status = Optional.empty();
+    private volatile Readings readings = new Readings(0, Map.of());
+    private Optional<JournalLock> lock = Optional.empty();
+    private List<?> outline = List.of();
+    private long askedMinute;
+    private boolean isClosed;
+
+    private record Readings(long timeMicros, Map<NodeId, Map<Metric, Double>> nodes) {}
+
+    private record Minute(long timeMicros, Map<NodeId, Map<Metric, Long>> nodes) {}
+
+    /** @param file of the store; the lock lies beside it */
+    DeploymentRecorder(RemoteSession session, HistoryStore store, Path file) {
+        this.session = session;
+        this.store = store;
+        this.file = file;
+    }
+
+    /** On one thread. Never blocks. */
+    void note(DeploymentStatus now) {
+        status = Optional.of(now);
+        List<?> seen = outline(now.snapshot());
+        if (!seen.equals(outline)) {
+            outline = seen;
+            enqueue(changes, now.snapshot());
+        }
+    }
+
+    /** What must differ for a snapshot to be worth keeping. */
+    private static List<?> outline(DeploymentSnapshot now) {
+        return now.topology().nodes().stream()
+                .sorted(Comparator.comparing(ClusterNode::id))
+                .map(node -> List.of(
+                        node.id(),
+                        node.address(),
+                        node.flags(),
+                        node.masterId(),
+                        node.slots(),
+                        now.answers(node.id()),
+                        now.health().ok()))
+                .toList();
+    }
+
+    /** Writes what is new, unless another process records this deployment. */
+    synchronized void write(long nowMicros) throws IOException {
+        if (isClosed || status.isEmpty()) {
+            return;
+        }
+        DeploymentStatus now = status.get();
+        if (lock.isEmpty() && !takeOver(now)) {
+            // only the newest change is still news when this process takes over
+            while (changes.size() > 1) {
+                changes.poll();
+            }
+            return;
+        }
+        if (nowMicros / MINUTE_MICROS != askedMinute) {
+            askedMinute = nowMicros / MINUTE_MICROS;
+            session.metrics().thenAccept(nodes -> noteReadings(new Readings(nowMicros, nodes)));
+        }
+        put(now.incidents());
+        for (DeploymentSnapshot next = changes.peek(); next != null; next = changes.peek()) {
+            store.put(session.name(), next);
+            changes.poll();
+        }
+        for (Minute next = minutes.peek(); next != null; next = minutes.peek()) {
+            store.add(session.name(), next.timeMicros(), next.nodes());
+            minutes.poll();
+        }
+    }
+
+    private void put(List<Incident> incidents) throws IOException {
+        written.retainAll(incidents);
+        for (Incident incident : incidents) {
+            if (!written.contains(incident)) {
+                store.put(session.name(), incident);
+                written.add(incident);
+            }
+        }
+    }
+
+    private void noteReadings(Readings now) {
+        Readings before = readings;
+        readings = now;
+        Map<NodeId, Map<Metric, Long>> figures = new HashMap<>();
+        now.nodes()
+                .forEach((node, values) -> figures.put(
+                        node,
+                        Metric.figures(
+                                before.nodes().getOrDefault(node, Map.of()),
+                                values,
+                                now.timeMicros() - before.timeMicros())));
+        if (!figures.isEmpty()) {
+            enqueue(minutes, new Minute(now.timeMicros(), figures));
+        }
+    }
+
+    private static <T> void enqueue(BlockingQueue<T> queue, T next) {
+        while (!queue.offer(next)) {
+            queue.poll();
+        }
+    }
+
+    /** Whether this process records from now on. It then ends or continues what the process before it has left open. */
+    private boolean takeOver(DeploymentStatus now) throws IOException {
+        Path folder = OwnerOnly.folder(file.resolveSibling("locks"));
+        String id = UUID.nameUUIDFromBytes(session.name().getBytes(StandardCharsets.UTF_8))
+                .toString();
+        Optional<JournalLock> taken = JournalLock.ifFree(folder.resolve(id));
+        if (taken.isEmpty()) {
+            return false;
+        }
+        try {
+            long from = now.incidents().stream()
+                    .mapToLong(Incident::startMicros)
+                    .reduce(now.snapshot().timeMicros(), Math::min);
+            for (Incident stored : store.incidents(session.name(), from - SAME_START_MICROS, Long.MAX_VALUE)) {
+                inherit(stored, now);
+            }
+        } catch (IOException e) {
+            taken.get().close();
+            throw e;
+        }
+        lock = taken;
+        return true;
+    }
+
+    private void inherit(Incident stored, DeploymentStatus now) throws IOException {
+        Optional<Incident> own = now.incidents().stream()
+                .filter(one -> Math.abs(one.startMicros() - stored.startMicros()) <= SAME_START_MICROS)
+                .findFirst();
+        if (own.isPresent()) {
+            store.replace(session.name(), stored.startMicros(), own.get());
+        } else if (stored.endMicros().isEmpty()) {
+            long lastSeen = store
+                    .points(
+                            session.name(),
+                            Metric.MEMORY,
+                            stored.startMicros(),
+                            now.snapshot().timeMicros())
+                    .values()
+                    .stream()
+                    .mapToLong(points -> points.getLast().timeMicros())
+                    .max()
+                    .orElse(0);
+            store.put(session.name(), stored.interrupted(lastSeen));
+        }
+    }
+
+    synchronized void close() throws IOException {
+        try {
+            if (lock.isPresent() && status.isPresent()) {
+                write(askedMinute * MINUTE_MICROS);
+                put(status.get().incidents().stream()
+                        .map(one -> one.endMicros().isEmpty() ? one.interrupted(session.nowMicros()) : one)
+                        .toList());
+            }
+        } finally {
+            isClosed = true;
+            if (lock.isPresent()) {
+                lock.get().close();
+            }
+        }
+    }
+}

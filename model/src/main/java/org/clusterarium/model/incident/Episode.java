@@ -1,0 +1,81 @@
+package org.clusterarium.model.incident;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** Symptoms that began close to each other: an {@link Incident} that is still being written. */
+final class Episode {
+    /** After its last symptom, an incident stays open for so long. A server that fails again at once belongs to it. */
+    static final long SETTLE_MICROS = 5_000_000;
+    /** What begins so soon after its last news belongs to it. */
+    private static final long RELATED_MICROS = 60_000_000;
+
+    private static final int MOST_SYMPTOMS = 200;
+
+    private final List<Symptom> symptoms = new ArrayList<>();
+    private final Map<NodeId, NodeAddress> addresses = new HashMap<>();
+    private HealthState worst = HealthState.HEALTHY;
+    private OptionalLong startMicros = OptionalLong.empty();
+
+    void add(Symptom symptom) {
+        symptoms.add(symptom);
+    }
+
+    /** When a symptom began or ended last. */
+    long newsMicros() {
+        return symptoms.stream()
+                .mapToLong(symptom -> symptom.untilMicros().orElse(symptom.sinceMicros()))
+                .max()
+                .orElse(0);
+    }
+
+    boolean takes(long nowMicros) {
+        return nowMicros - newsMicros() <= RELATED_MICROS && symptoms.size() < MOST_SYMPTOMS;
+    }
+
+    /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
+    void note(DeploymentSnapshot now, HealthState state) {
+        worst = worse(worst, state);
+        now.sentinels().addresses().forEach(addresses::putIfAbsent);
+        now.topology().nodes().stream()
+                .filter(node -> !node.address().host().isEmpty())
+                .forEach(node -> addresses.putIfAbsent(node.id(), node.address().withoutBus()));
+    }
+
+    boolean isOver(long nowMicros) {
+        return symptoms.stream().noneMatch(Symptom::lasts) && nowMicros - newsMicros() >= SETTLE_MICROS;
+    }
+
+    /** Empty while none of its symptoms is certain. The start never changes, because it identifies the incident. */
+    Optional<Incident> report(long nowMicros) {
+        List<Symptom> certain = symptoms.stream().filter(Symptom::isCertain).toList();
+        if (certain.isEmpty()) {
+            return Optional.empty();
+        }
+        if (startMicros.isEmpty()) {
+            startMicros = certain.stream().mapToLong(Symptom::sinceMicros).min();
+        }
+        return Optional.of(new Incident(
+                startMicros.orElseThrow(),
+                isOver(nowMicros) ? OptionalLong.of(newsMicros()) : OptionalLong.empty(),
+                certain.stream().map(Symptom::least).reduce(worst, Episode::worse),
+                certain.stream()
+                        .flatMap(Symptom::facts)
+                        .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
+                        .toList(),
+                addresses));
+    }
+
+    private static HealthState worse(HealthState one, HealthState other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+}

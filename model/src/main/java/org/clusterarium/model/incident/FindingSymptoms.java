@@ -1,0 +1,87 @@
+package org.clusterarium.model.incident;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.SentinelFinding;
+
+/** Turns findings that are new into symptoms, one for each kind of finding. */
+final class FindingSymptoms {
+    /** A risk that was there from the beginning may be out of sight for a while, for example while its server is down. */
+    private static final long USUAL_MICROS = 600_000_000;
+    /** {@link NodeSymptoms} tells these better. */
+    private static final Set<Class<?>> OF_NODES = Set.of(
+            Finding.SlotsOfFailedOwner.class,
+            Finding.ClusterDown.class,
+            Finding.NodeFailed.class,
+            Finding.NodeSuspected.class,
+            Finding.NotAsked.class,
+            Finding.MasterWithoutReplica.class,
+            Finding.NoMaster.class,
+            SentinelFinding.MasterDown.class);
+
+    private final Consumer<Symptom> report;
+    /** When each was seen last. */
+    private final Map<Class<?>, Long> usual = new HashMap<>();
+
+    private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
+    private long lossMicros = Long.MIN_VALUE / 2;
+
+    /**
+     * @param first the state when watching begins: its risks are no news, but an outage is
+     * @param report is given each symptom that begins
+     */
+    FindingSymptoms(Health first, long nowMicros, Consumer<Symptom> report) {
+        this.report = report;
+        kinds(first).values().stream()
+                .filter(finding -> finding.state() != HealthState.OUTAGE)
+                .forEach(finding -> usual.put(finding.getClass(), nowMicros));
+    }
+
+    /** @param hasLoss whether a server is lost; most findings then only repeat that */
+    void note(Health health, boolean hasLoss, long nowMicros, long changeMicros) {
+        Map<Class<?>, Finding> found = kinds(health);
+        lossMicros = hasLoss ? nowMicros : lossMicros;
+        usual.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
+        usual.values().removeIf(seen -> nowMicros - seen > USUAL_MICROS);
+        symptoms.values()
+                .removeIf(symptom -> nowMicros - symptom.untilMicros().orElse(nowMicros) >= Episode.SETTLE_MICROS);
+        symptoms.forEach((kind, symptom) -> {
+            if (!found.containsKey(kind) && symptom.lasts()) {
+                symptom.end(changeMicros);
+            }
+        });
+        boolean isCalm = nowMicros - lossMicros >= Episode.SETTLE_MICROS;
+        found.forEach((kind, finding) -> {
+            if (!usual.containsKey(kind)) {
+                Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
+                symptom.resume();
+                boolean isOutage = finding.state() == HealthState.OUTAGE;
+                if (isOutage ? isCalm || !OF_NODES.contains(kind) : isCalm && !OF_NODES.contains(kind)) {
+                    symptom.seen(nowMicros);
+                }
+            }
+        });
+    }
+
+    private Symptom begin(Finding finding, long sinceMicros) {
+        Symptom symptom = Symptom.of(
+                sinceMicros, HealthState.HEALTHY, until -> new IncidentFact.Found(sinceMicros, finding, until));
+        report.accept(symptom);
+        return symptom;
+    }
+
+    /** The first finding of each kind that is more than a note. */
+    private static Map<Class<?>, Finding> kinds(Health health) {
+        Map<Class<?>, Finding> kinds = new LinkedHashMap<>();
+        health.findings().stream()
+                .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+                .forEach(finding -> kinds.putIfAbsent(finding.getClass(), finding));
+        return kinds;
+    }
+}

@@ -1,0 +1,104 @@
+package org.clusterarium.model.incident;
+
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+
+/**
+ * Writes the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is
+ * gone again. Times are estimated between two polls, so they are right within about half the time between them. Pure; not thread-safe.
+ */
+public final class IncidentTracker {
+    /** After a longer time without a poll the program has slept, and does not know what happened. */
+    private static final long LONGEST_PAUSE_MICROS = 30_000_000;
+
+    private static final int RECENT = 20;
+
+    private final Set<Episode> open = new LinkedHashSet<>();
+    /** By their start. */
+    private final NavigableMap<Long, Incident> recent = new TreeMap<>();
+
+    private Optional<Watch> watch = Optional.empty();
+
+    /** A time without a pause. */
+    private final class Watch {
+        private final NodeSymptoms nodes = new NodeSymptoms(this::add);
+        private final FindingSymptoms findings;
+        private Optional<Symptom> blind = Optional.empty();
+        private Sighting last;
+        private long nowMicros;
+
+        Watch(Sighting first, Health health) {
+            last = first;
+            findings = new FindingSymptoms(health, first.timeMicros(), this::add);
+        }
+
+        void note(Sighting now, Health health) {
+            nowMicros = now.timeMicros();
+            long change = (last.timeMicros() + nowMicros) / 2;
+            if (now.isBlind()) {
+                long since = now.after(last.timeMicros());
+                if (blind.isEmpty()) {
+                    blind = Optional.of(
+                            Symptom.of(since, HealthState.UNKNOWN, until -> new IncidentFact.NoAnswer(since, until)));
+                    add(blind.get());
+                }
+                blind.get().seen(nowMicros);
+            } else {
+                blind.ifPresent(symptom -> symptom.end(change));
+                blind = Optional.empty();
+                nodes.note(last, now, change);
+                findings.note(health, nodes.hasLoss() || last.isBlind(), nowMicros, change);
+            }
+            last = now;
+        }
+
+        private void add(Symptom symptom) {
+            Episode episode = newest().filter(one -> one.takes(nowMicros)).orElseGet(Episode::new);
+            episode.add(symptom);
+            open.add(episode);
+        }
+    }
+
+    /**
+     * Takes the next poll into account.
+     *
+     * @param health of the deployment at that poll
+     */
+    public void note(DeploymentSnapshot snapshot, Health health) {
+        Sighting now = Sighting.of(snapshot);
+        long lastMicros = watch.map(one -> one.last.timeMicros()).orElse(now.timeMicros());
+        if (Math.abs(now.timeMicros() - lastMicros) > LONGEST_PAUSE_MICROS) {
+            recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
+            open.clear();
+            watch = Optional.empty();
+        }
+        if (watch.isEmpty() && !now.isBlind()) {
+            watch = Optional.of(new Watch(now, health));
+        }
+        watch.ifPresent(one -> one.note(now, health));
+        newest().ifPresent(episode -> episode.note(snapshot, health.state()));
+        open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
+        open.removeIf(episode -> episode.isOver(now.timeMicros()));
+        recent.values().stream()
+                .filter(one -> recent.size() > RECENT && one.endMicros().isPresent())
+                .findFirst()
+                .ifPresent(oldest -> recent.remove(oldest.startMicros()));
+    }
+
+    /** All incidents that last, and the latest of those that have ended; the oldest first. */
+    public List<Incident> incidents() {
+        return List.copyOf(recent.values());
+    }
+
+    private Optional<Episode> newest() {
+        return open.stream().max(Comparator.comparingLong(Episode::newsMicros));
+    }
+}

@@ -1,0 +1,207 @@
+package org.clusterarium.model.incident;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.observe.ChangeWitness;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
+
+/** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
+final class NodeSymptoms {
+    private final Consumer<Symptom> report;
+    private final Map<NodeId, Symptom> lost = new HashMap<>();
+    private final Set<NodeId> removed = new HashSet<>();
+    /** By the lost master, as it was before. */
+    private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
+
+    private final Map<NodeId, Symptom> alone = new HashMap<>();
+    private Optional<Symptom> clusterDown = Optional.empty();
+
+    /** @param report is given each symptom that begins */
+    NodeSymptoms(Consumer<Symptom> report) {
+        this.report = report;
+    }
+
+    /** Whether a server is lost whose failure was seen. */
+    boolean hasLoss() {
+        return !lost.isEmpty();
+    }
+
+    /**
+     * Compares two polls in which servers answered.
+     *
+     * @param changeMicros when a change between them probably happened
+     */
+    void note(Sighting before, Sighting now, long changeMicros) {
+        noteLosses(before, now, changeMicros);
+        if (hasLoss()) {
+            for (TraceEvent event : ChangeWitness.between(before.snapshot(), now.snapshot())) {
+                if (event instanceof TraceEvent.Promoted promoted) {
+                    noteTakeover(promoted.node(), promoted.formerMaster(), changeMicros);
+                }
+            }
+        }
+        noteService(now, changeMicros);
+        noteReturns(now, changeMicros);
+        noteReplicas(before, now, changeMicros);
+    }
+
+    private void noteLosses(Sighting before, Sighting now, long changeMicros) {
+        Map<NodeId, ClusterNode> earlier = before.topology().byId();
+        for (ClusterNode node : now.topology().nodes()) {
+            ClusterNode was = earlier.get(node.id());
+            boolean isNews = was != null
+                    && !lost.containsKey(node.id())
+                    && (before.isBlind()
+                            // connections come back one by one, so silence alone says nothing yet
+                            ? now.isAccused(node) && !before.isAccused(was)
+                            : now.isLost(node) && !before.isLost(was));
+            if (isNews) {
+                boolean isSilent = now.isSilent(node);
+                long since = isSilent && !before.isBlind() ? now.stoppedMicros(node.id()) : changeMicros;
+                lose(was, before.topology().isServing(was), isSilent, since);
+            }
+        }
+    }
+
+    private void lose(ClusterNode node, boolean wasServing, boolean isSilent, long since) {
+        NodeId id = node.id();
+        IncidentFact failure = !isSilent
+                ? new IncidentFact.CutOff(since, id)
+                : node.isMaster()
+                        ? new IncidentFact.MasterFailed(since, id)
+                        : new IncidentFact.ReplicaFailed(since, id);
+        removed.remove(id);
+        lost.put(
+                id,
+                begin(new Symptom(
+                        since,
+                        wasServing ? HealthState.UNKNOWN : HealthState.HEALTHY,
+                        until -> until.isEmpty() || removed.contains(id)
+                                ? Stream.of(failure)
+                                : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id)))));
+        if (wasServing) {
+            int slots = node.slots().size();
+            unserved.put(
+                    node,
+                    begin(Symptom.of(
+                            since, HealthState.OUTAGE, until -> new IncidentFact.WritesRefused(since, slots, until))));
+        }
+    }
+
+    /** A planned failover is no incident. */
+    private void noteTakeover(NodeId replica, NodeId master, long changeMicros) {
+        Symptom failure = lost.get(master);
+        if (failure == null) {
+            return;
+        }
+        failure.confirm();
+        unserved.forEach((node, symptom) -> {
+            if (node.id().equals(master)) {
+                symptom.confirm().end(changeMicros);
+            }
+        });
+        unserved.values().removeIf(symptom -> !symptom.lasts());
+        begin(Symptom.of(
+                        changeMicros,
+                        HealthState.OUTAGE,
+                        until -> new IncidentFact.TookOver(changeMicros, replica, master)))
+                .confirm()
+                .end(changeMicros);
+    }
+
+    private void noteService(Sighting now, long changeMicros) {
+        Map<NodeId, ClusterNode> nodes = now.topology().byId();
+        unserved.forEach((master, symptom) -> {
+            // a master that is only silent here may still serve its clients
+            ClusterNode node = nodes.get(master.id());
+            if (node != null && (now.isAccused(node) || now.isOrphaning(node))) {
+                symptom.confirm();
+            }
+        });
+        endWhere(
+                unserved,
+                (master, symptom) -> master.slots().isEmpty()
+                        ? !nodes.containsKey(master.id()) || !now.isLost(nodes.get(master.id()))
+                        : now.serves(master.slots()),
+                changeMicros);
+        if (now.isClusterDown() && clusterDown.isEmpty()) {
+            clusterDown = Optional.of(begin(Symptom.of(
+                            changeMicros,
+                            HealthState.OUTAGE,
+                            until -> new IncidentFact.ClusterDown(changeMicros, until)))
+                    .confirm());
+        } else if (!now.isClusterDown()) {
+            clusterDown.ifPresent(symptom -> symptom.end(changeMicros));
+            clusterDown = Optional.empty();
+        }
+    }
+
+    private void noteReturns(Sighting now, long changeMicros) {
+        Map<NodeId, ClusterNode> nodes = now.topology().byId();
+        lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
+        endWhere(lost, (id, symptom) -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
+        lost.forEach((id, symptom) -> {
+            symptom.seen(now.timeMicros());
+            if (nodes.containsKey(id) && now.isAccused(nodes.get(id))) {
+                symptom.confirm();
+            }
+        });
+    }
+
+    private void noteReplicas(Sighting before, Sighting now, long changeMicros) {
+        ClusterTopology topology = now.topology();
+        Set<NodeId> serving = new HashSet<>();
+        for (ClusterNode master : topology.masters()) {
+            NodeId id = master.id();
+            if (topology.isServing(master)) {
+                serving.add(id);
+                if (!alone.containsKey(id) && isLeftAlone(master, before, now)) {
+                    alone.put(
+                            id,
+                            begin(Symptom.of(
+                                    changeMicros,
+                                    HealthState.HEALTHY,
+                                    until -> new IncidentFact.WithoutReplica(changeMicros, id, until))));
+                }
+            }
+        }
+        endWhere(alone, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
+        alone.values().forEach(symptom -> symptom.seen(now.timeMicros()));
+    }
+
+    /** Whether a master has lost its last replica, or has just taken over without one. */
+    private static boolean isLeftAlone(ClusterNode master, Sighting before, Sighting now) {
+        boolean wasReplica = before.topology()
+                .node(master.id())
+                .filter(ClusterNode::isReplica)
+                .isPresent();
+        return !now.isLost(master)
+                && now.replicasOf(master.id()).findAny().isEmpty()
+                && (wasReplica || before.replicasOf(master.id()).findAny().isPresent());
+    }
+
+    private Symptom begin(Symptom symptom) {
+        report.accept(symptom);
+        return symptom;
+    }
+
+    private static <K> void endWhere(Map<K, Symptom> symptoms, BiPredicate<K, Symptom> isOver, long micros) {
+        symptoms.entrySet().removeIf(one -> {
+            boolean ends = isOver.test(one.getKey(), one.getValue());
+            if (ends) {
+                one.getValue().end(micros);
+            }
+            return ends;
+        });
+    }
+}

@@ -1,0 +1,112 @@
+package org.clusterarium.model.incident;
+
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * What one poll tells about the servers that serve clients.
+ *
+ * @param timeMicros of the newest answer; of the poll if no server answers
+ */
+record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
+    /** Servers are asked once a second, so a server stops half a second after its last answer on average. */
+    private static final long HALF_A_POLL_MICROS = 500_000;
+    /** A server that is so far behind the others hangs, although its connection has not timed out yet. */
+    private static final long HANGING_MICROS = 2_500_000;
+    /** The servers of a large cluster are asked in turns. */
+    private static final long TURN_MICROS = 10_000;
+
+    private static final int ASKED_TOGETHER = 60;
+
+    static Sighting of(DeploymentSnapshot snapshot) {
+        return new Sighting(
+                snapshot,
+                snapshot.nodes().values().stream()
+                        .filter(NodeStatus::reachable)
+                        .mapToLong(NodeStatus::asOfMicros)
+                        .max()
+                        .orElse(snapshot.timeMicros()));
+    }
+
+    ClusterTopology topology() {
+        return snapshot.topology();
+    }
+
+    /** Whether no server answers. Then the fault may lie in the way to them. */
+    boolean isBlind() {
+        return snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
+    }
+
+    /** Whether the cluster, or most of the Sentinels, have lost the node. */
+    boolean isAccused(ClusterNode node) {
+        SentinelReports sentinels = snapshot.sentinels();
+        return node.has(NodeFlag.PFAIL)
+                || node.has(NodeFlag.FAIL)
+                || 2 * sentinels.holdingDown(node.address()).size()
+                        > sentinels.answering().size();
+    }
+
+    /** Whether the node has stopped answering this program. */
+    boolean isSilent(ClusterNode node) {
+        NodeStatus status = snapshot.nodes().get(node.id());
+        int nodes = snapshot.nodes().size();
+        long patience = (isAccused(node) ? HALF_A_POLL_MICROS : HANGING_MICROS)
+                + (nodes > ASKED_TOGETHER ? nodes * TURN_MICROS : 0);
+        return status == null || !status.reachable() || timeMicros - status.asOfMicros() > patience;
+    }
+
+    /** Whether the node is silent, or the others have lost it. */
+    boolean isLost(ClusterNode node) {
+        return isSilent(node) || isAccused(node);
+    }
+
+    /** When a silent node stopped, as far as polls can tell. */
+    long stoppedMicros(NodeId node) {
+        NodeStatus status = snapshot.nodes().get(node);
+        return status == null || status.asOfMicros() == 0 ? timeMicros : after(status.asOfMicros());
+    }
+
+    /** When something stopped that still worked at an earlier poll. */
+    long after(long lastAnswerMicros) {
+        return Math.min(lastAnswerMicros + HALF_A_POLL_MICROS, timeMicros);
+    }
+
+    /** Whether all these slots have a master that is not lost. */
+    boolean serves(SlotSet slots) {
+        SlotSet left = slots;
+        for (ClusterNode master : topology().masters()) {
+            left = isLost(master) ? left : left.minus(master.slots());
+        }
+        return left.isEmpty();
+    }
+
+    /** The replicas of a master that are not lost. */
+    Stream<ClusterNode> replicasOf(NodeId master) {
+        return topology().replicasOf(master).stream().filter(replica -> !isLost(replica));
+    }
+
+    boolean hasLinkedReplica(NodeId master) {
+        return replicasOf(master)
+                .map(replica -> snapshot.nodes().get(replica.id()))
+                .anyMatch(status -> status != null && status.masterLinkUp());
+    }
+
+    /** Whether a replica outside a cluster has lost this master, too. */
+    boolean isOrphaning(ClusterNode master) {
+        return !topology().has(Capability.BUS)
+                && replicasOf(master.id()).findAny().isPresent()
+                && !hasLinkedReplica(master.id());
+    }
+
+    boolean isClusterDown() {
+        return topology().has(Capability.SLOTS) && !snapshot.health().ok();
+    }
+}

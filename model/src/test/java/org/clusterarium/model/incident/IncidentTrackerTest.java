@@ -1,0 +1,234 @@
+package org.clusterarium.model.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.model.Sample.M1;
+import static org.clusterarium.model.Sample.M2;
+import static org.clusterarium.model.Sample.M3;
+import static org.clusterarium.model.Sample.R1;
+import static org.clusterarium.model.Sample.R2;
+import static org.clusterarium.model.Sample.R3;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.api.Test;
+
+class IncidentTrackerTest {
+    private static final long SECOND = 1_000_000;
+    private static final long HALF = SECOND / 2;
+    private static final Finding RISK = new Finding.ReplicasOnHostOfMaster(M1, "db1");
+
+    private final IncidentTracker tracker = new IncidentTracker();
+    private final Map<NodeId, Long> answered = new HashMap<>();
+    private ClusterTopology topology = Sample.healthy();
+    private Set<NodeId> dead = Set.of();
+    private Set<NodeId> hanging = Set.of();
+    private List<Finding> findings = List.of();
+    private boolean isClusterOk = true;
+    private long now = 100 * SECOND;
+
+    /** Polls once a second. Returns when a change before the first of these polls counts as having happened. */
+    private long poll(int seconds) {
+        long change = now + HALF;
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>();
+            topology.nodes().forEach(node -> nodes.put(node.id(), status(node.id())));
+            ClusterHealth health = new ClusterHealth(isClusterOk, topology.coveredSlots(), 1);
+            tracker.note(
+                    new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE),
+                    Health.of(findings, Health.Circumstances.USUAL));
+        }
+        return change;
+    }
+
+    private NodeStatus status(NodeId id) {
+        boolean lives = !dead.contains(id);
+        if (lives && !hanging.contains(id)) {
+            answered.put(id, now);
+        }
+        long asOf = answered.getOrDefault(id, 0L);
+        return new NodeStatus(
+                id, ProcessState.UNKNOWN, lives, asOf, 0, 0, 0, 0, OptionalLong.empty(), lives, "", false);
+    }
+
+    private void flag(NodeId id) {
+        topology = topology.with(topology.nodes().stream()
+                .map(node -> node.id().equals(id) ? node.withFlags(Set.of(NodeFlag.MASTER, NodeFlag.FAIL)) : node)
+                .toList());
+    }
+
+    private Incident only() {
+        assertThat(tracker.incidents()).hasSize(1);
+        return tracker.incidents().getFirst();
+    }
+
+    @Test
+    void aFailoverIsToldFromTheFailureToTheLastReplica() {
+        poll(3);
+        dead = Set.of(M2, R1);
+        long failed = poll(6);
+        flag(M2);
+        isClusterOk = false;
+        long down = poll(1);
+        topology = Sample.failedOver();
+        isClusterOk = true;
+        long promoted = poll(600);
+        assertThat(only().endMicros()).isEmpty();
+        assertThat(only().refusalMicros()).hasValue(7 * SECOND);
+        dead = Set.of();
+        topology = Sample.returned();
+        long back = poll(10);
+
+        assertThat(only().facts())
+                .containsExactlyInAnyOrder(
+                        new IncidentFact.MasterFailed(failed, M2),
+                        new IncidentFact.WritesRefused(failed, 5_462, OptionalLong.of(promoted)),
+                        new IncidentFact.ReplicaFailed(failed, R1),
+                        new IncidentFact.WithoutReplica(failed, M1, OptionalLong.of(back)),
+                        new IncidentFact.ClusterDown(down, OptionalLong.of(promoted)),
+                        new IncidentFact.TookOver(promoted, R2, M2),
+                        new IncidentFact.WithoutReplica(promoted, R2, OptionalLong.of(back)),
+                        new IncidentFact.Returned(back, M2),
+                        new IncidentFact.Returned(back, R1));
+        assertThat(only().startMicros()).isEqualTo(failed);
+        assertThat(only().endMicros()).hasValue(back);
+        assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
+    }
+
+    @Test
+    void aMasterThatHangsHasFailedSinceItsLastAnswer() {
+        poll(3);
+        hanging = Set.of(M2);
+        long failed = poll(4);
+
+        assertThat(only().facts()).containsExactly(new IncidentFact.MasterFailed(failed, M2));
+    }
+
+    @Test
+    void aMasterThatOnlyThisProgramCannotReachRefusesNoWrites() {
+        poll(3);
+        dead = Set.of(M2);
+        long failed = poll(60);
+        dead = Set.of();
+        long back = poll(10);
+
+        assertThat(only().facts())
+                .containsExactly(new IncidentFact.MasterFailed(failed, M2), new IncidentFact.Returned(back, M2));
+        assertThat(only().worst()).isEqualTo(HealthState.UNKNOWN);
+    }
+
+    @Test
+    void aMasterThatOnlyTheOthersCannotReachIsCutOff() {
+        poll(3);
+        flag(M2);
+        long lost = poll(1);
+
+        assertThat(only().facts())
+                .containsExactly(
+                        new IncidentFact.CutOff(lost, M2),
+                        new IncidentFact.WritesRefused(lost, 5_462, OptionalLong.empty()));
+    }
+
+    @Test
+    void oneFailedPollAPlannedFailoverAndOldRisksAreNoIncidents() {
+        findings = List.of(RISK);
+        dead = Set.of(R3);
+        poll(3);
+        dead = Set.of(R3, M1);
+        findings = List.of();
+        poll(1);
+        dead = Set.of(R3);
+        findings = List.of(RISK);
+        poll(30);
+        topology = Sample.returned();
+        poll(30);
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void aLostNetworkIsNotTheFailureOfEveryServer() {
+        poll(3);
+        dead = Set.of(M1, M2, M3, R1, R2, R3);
+        long lost = poll(20);
+        dead = Set.of(M1, R2);
+        long back = poll(4);
+        dead = Set.of();
+        poll(10);
+
+        assertThat(only().facts()).containsExactly(new IncidentFact.NoAnswer(lost, OptionalLong.of(back)));
+    }
+
+    @Test
+    void aNewFindingIsOneIncidentThoughItComesAndGoes() {
+        poll(3);
+        findings = List.of(RISK);
+        long since = poll(5);
+        findings = List.of();
+        poll(2);
+        findings = List.of(RISK);
+        poll(5);
+        findings = List.of();
+        long until = poll(10);
+
+        assertThat(only().facts()).containsExactly(new IncidentFact.Found(since, RISK, OptionalLong.of(until)));
+        assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
+        assertThat(only().isResolved()).isTrue();
+    }
+
+    @Test
+    void anOutageFromBeforeTheStartIsAnIncident() {
+        flag(M2);
+        dead = Set.of(M2);
+        findings = List.of(new Finding.SlotsOfFailedOwner(M2, Sample.SLOTS2));
+        poll(4);
+
+        assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
+    }
+
+    @Test
+    void aFailureHoursAfterAnotherIsAnIncidentOfItsOwn() {
+        poll(3);
+        dead = Set.of(R1);
+        poll(7_200);
+        dead = Set.of(R1, R3);
+        long second = poll(10);
+        dead = Set.of(R1);
+        long back = poll(10);
+
+        assertThat(tracker.incidents())
+                .extracting(Incident::endMicros)
+                .containsExactly(OptionalLong.empty(), OptionalLong.of(back));
+        assertThat(tracker.incidents().getLast().startMicros()).isEqualTo(second);
+    }
+
+    @Test
+    void whatHappensWhileTheComputerSleepsIsUnknown() {
+        poll(3);
+        dead = Set.of(R1);
+        poll(10);
+        long last = now;
+        now += 3_600 * SECOND;
+        dead = Set.of();
+        poll(10);
+
+        assertThat(only().facts()).last().isEqualTo(new IncidentFact.NotWatched(last));
+        assertThat(only().isResolved()).isFalse();
+    }
+}

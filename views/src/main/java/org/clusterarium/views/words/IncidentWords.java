@@ -1,0 +1,128 @@
+package org.clusterarium.views.words;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
+public final class IncidentWords {
+    private static final long MICROS_PER_MILLI = 1_000;
+    private static final int MOST_LISTED = 3;
+    /** Sentences of a summary. */
+    private static final int BRIEF = 3;
+
+    private final Messages texts;
+    private final Quantities quantities;
+    private final ZoneId zone;
+
+    /**
+     * A sentence of a report.
+     *
+     * @param timeMicros when it happened or began, in microseconds of Unix time
+     * @param text with its full stop
+     */
+    public record Line(long timeMicros, String text) {}
+
+    /** @param zone in which times are told */
+    public IncidentWords(Locale language, ZoneId zone) {
+        texts = Messages.of(IncidentWords.class, "Incident", language);
+        quantities = new Quantities(language);
+        this.zone = zone;
+    }
+
+    /** A sentence for each fact, in order of time. */
+    public List<Line> lines(Incident incident) {
+        return incident.facts().stream()
+                .map(fact -> new Line(fact.timeMicros(), sentence(incident, fact)))
+                .toList();
+    }
+
+    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." */
+    public String summary(Incident incident) {
+        boolean hasRefusal = incident.facts().stream().anyMatch(IncidentFact.WritesRefused.class::isInstance);
+        return incident.facts().stream()
+                // the slots of the failed master refuse writes for longer
+                .filter(fact -> !(hasRefusal && fact instanceof IncidentFact.ClusterDown))
+                .limit(BRIEF)
+                .map(fact -> sentence(incident, fact))
+                .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Such as "Outage". */
+    public String state(HealthState state) {
+        return new FindingWords(texts.locale(), NodeId::shortForm, MOST_LISTED).name(state);
+    }
+
+    /** Such as "01:54:16". */
+    public String time(long micros) {
+        return format("time", micros);
+    }
+
+    /** Such as "2026-12-25 01:54:16". */
+    public String dateAndTime(long micros) {
+        return format("dateAndTime", micros);
+    }
+
+    /** Such as "7.9 s". */
+    public String duration(long micros) {
+        return quantities.duration(micros / MICROS_PER_MILLI);
+    }
+
+    private String sentence(Incident incident, IncidentFact fact) {
+        Function<NodeId, String> name =
+                id -> Optional.ofNullable(incident.addresses().get(id))
+                        .map(NodeAddress::hostAndPort)
+                        .orElseGet(id::shortForm);
+        return switch (fact) {
+            case IncidentFact.MasterFailed f ->
+                texts.get(
+                        incident.worst() == HealthState.OUTAGE ? "masterFailed" : "masterSilent",
+                        name.apply(f.master()));
+            case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
+            case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
+            case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
+            case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
+            case IncidentFact.NotWatched f -> texts.get("notWatched");
+            case IncidentFact.WritesRefused f ->
+                span(f.slots() == 0 ? "writes" : "slots", incident, f, quantities.count(f.slots()));
+            case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
+            case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");
+            case IncidentFact.NoAnswer f -> span("noAnswer", incident, f, "");
+            case IncidentFact.Found f ->
+                span("found", incident, f, new FindingWords(texts.locale(), name, MOST_LISTED).what(f.finding()));
+        };
+    }
+
+    /** What is over is told with its duration and its end. The end of an incident that was not watched to its end is unknown. */
+    private String span(String key, Incident incident, IncidentFact.Lasting fact, String subject) {
+        if (fact.untilMicros().isEmpty()) {
+            return texts.get(key + (incident.endMicros().isEmpty() ? ".now" : ".open"), subject);
+        }
+        long until = fact.untilMicros().getAsLong();
+        boolean isSameDay = at(until).toLocalDate().equals(at(fact.timeMicros()).toLocalDate());
+        return texts.get(
+                key + ".over",
+                subject,
+                duration(until - fact.timeMicros()),
+                isSameDay ? time(until) : dateAndTime(until));
+    }
+
+    private String format(String pattern, long micros) {
+        return DateTimeFormatter.ofPattern(texts.get(pattern), texts.locale()).format(at(micros));
+    }
+
+    private ZonedDateTime at(long micros) {
+        return Instant.ofEpochMilli(micros / MICROS_PER_MILLI).atZone(zone);
+    }
+}
