@@ -24,6 +24,10 @@ module org.clusterarium.app {
     requires org.slf4j;
     requires org.xerial.sqlitejdbc;
 
+    // the records of a report are copied with invented names
+    opens org.clusterarium.app.report to
+            org.clusterarium.model;
+
     opens org.clusterarium.app.console to
             info.picocli;
     opens org.clusterarium.app.window to

@@ -21,14 +21,17 @@ module org.clusterarium.views {
     exports org.clusterarium.views.doctor;
     exports org.clusterarium.views.fleet;
     exports org.clusterarium.views.futures;
+    exports org.clusterarium.views.history;
     exports org.clusterarium.views.investigate;
     exports org.clusterarium.views.keyspace;
     exports org.clusterarium.views.lesson;
+    exports org.clusterarium.views.metrics;
     exports org.clusterarium.views.moment;
     exports org.clusterarium.views.nodes;
     exports org.clusterarium.views.operation;
     exports org.clusterarium.views.page;
     exports org.clusterarium.views.plan;
+    exports org.clusterarium.views.report;
     exports org.clusterarium.views.sentinel;
     exports org.clusterarium.views.shell;
     exports org.clusterarium.views.slotmap;

@@ -11,6 +11,9 @@ public enum FileKind {
     LESSON(".md"),
     HANDOUT(".html"),
     PAGE(".html"),
+    REPORT(".html"),
+    MARKDOWN(".md"),
+    LOG(".log"),
     PICTURE(".png"),
     FILM(".gif"),
     TABLE(".csv"),
@@ -25,6 +28,11 @@ public enum FileKind {
 
     public String suffix() {
         return suffix;
+    }
+
+    /** What a dialog shows. Logs have no fixed suffix. */
+    public String pattern() {
+        return this == LOG ? "*" : "*" + suffix;
     }
 
     public boolean isNameOf(Path file) {

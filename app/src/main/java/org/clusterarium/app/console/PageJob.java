@@ -18,12 +18,14 @@ public final class PageJob {
     }
 
     public int save(Scenario scenario, PageRequest request) {
-        List<String> real = InventedNames.realNames(scenario);
+        List<String> real = InventedNames.of(scenario).realNames();
         if (!real.isEmpty() && request.names() == PageRequest.Names.ASK) {
             return console.failed("The page would contain the names of real hosts: " + String.join(", ", real)
                     + ". Add --replace-names to replace them, or --keep-names to save them.");
         }
-        Scenario shown = request.names() == PageRequest.Names.REPLACE ? InventedNames.in(scenario) : scenario;
+        Scenario shown = request.names() == PageRequest.Names.REPLACE
+                ? InventedNames.of(scenario).in(scenario)
+                : scenario;
         Path file = request.file();
         try {
             AtomicFile.publish(

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
 import org.clusterarium.app.history.HistoryStore;
 import org.clusterarium.app.session.remote.RemoteSession;
 import org.clusterarium.app.storage.JournalLock;
@@ -21,6 +22,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -35,6 +37,7 @@ final class DeploymentRecorder {
     private final RemoteSession session;
     private final HistoryStore store;
     private final Path file;
+    private final SlotSampler slots;
     private final BlockingQueue<DeploymentSnapshot> changes = new ArrayBlockingQueue<>(MOST_WAITING);
     private final BlockingQueue<Minute> minutes = new ArrayBlockingQueue<>(MOST_WAITING);
     private final Set<Incident> written = new HashSet<>();
@@ -49,8 +52,12 @@ final class DeploymentRecorder {
 
     private record Minute(long timeMicros, Map<NodeId, Map<Metric, Long>> nodes) {}
 
-    /** @param file of the store; the lock lies beside it */
-    DeploymentRecorder(RemoteSession session, HistoryStore store, Path file) {
+    /**
+     * @param file of the store; the lock lies beside it
+     * @param counter runs what counts the keys of slots
+     */
+    DeploymentRecorder(RemoteSession session, HistoryStore store, Path file, Executor counter) {
+        slots = new SlotSampler(session::countSlots, counter);
         this.session = session;
         this.store = store;
         this.file = file;
@@ -107,6 +114,9 @@ final class DeploymentRecorder {
             store.add(session.name(), next.timeMicros(), next.nodes());
             minutes.poll();
         }
+        boolean mayCount = now.snapshot().topology().has(Capability.SLOTS)
+                && now.snapshot().health().ok();
+        slots.step(nowMicros, mayCount, sample -> store.put(session.name(), sample));
     }
 
     private void put(List<Incident> incidents) throws IOException {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ public final class Recorder implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("recorder").daemon().factory());
 
+    private final ExecutorService counter = Executors.newSingleThreadExecutor(
+            Thread.ofVirtual().name("slot-census").factory());
+
     private boolean hasComplained;
 
     /**
@@ -55,7 +59,7 @@ public final class Recorder implements AutoCloseable {
 
     /** Records a session from now on. */
     public void follow(RemoteSession session) {
-        recorders.put(session.name(), new DeploymentRecorder(session, store, file));
+        recorders.put(session.name(), new DeploymentRecorder(session, store, file, counter));
     }
 
     /** Takes what {@link FleetWatch} has found. Never blocks. */
@@ -98,6 +102,7 @@ public final class Recorder implements AutoCloseable {
     public void close() {
         thread.close();
         Set.copyOf(recorders.keySet()).forEach(this::leave);
+        counter.shutdownNow();
         store.close();
     }
 }

@@ -35,6 +35,8 @@ final class Database implements AutoCloseable {
                 + " primary key(deployment, start))",
         "create table topology(deployment integer not null, time integer not null, data blob not null,"
                 + " primary key(deployment, time))",
+        "create table slots(deployment integer not null, start integer not null, data blob not null,"
+                + " primary key(deployment, start))",
         "pragma user_version = " + VERSION
     };
 

@@ -28,6 +28,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
@@ -135,6 +136,19 @@ public final class HistoryStore implements History, AutoCloseable {
                 return insert.executeUpdate();
             }
         });
+    }
+
+    /** Adds the sample of an hour, or replaces it. */
+    public void put(String deployment, SlotSample sample) throws IOException {
+        writer.change(connection -> {
+            new SlotTable(connection).add(deployment(connection, deployment), sample);
+            return sample;
+        });
+    }
+
+    @Override
+    public List<SlotSample> slots(String deployment, long fromMicros, long toMicros) throws IOException {
+        return reader.use(connection -> new SlotTable(connection).samples(deployment, fromMicros, toMicros));
     }
 
     @Override

@@ -1,73 +1,129 @@
 package org.clusterarium.app.page;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.clusterarium.model.history.Point;
 import org.clusterarium.model.text.Records;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.twin.ReplicationTwin;
-import org.clusterarium.simulator.twin.Scenario;
 
-/** Replaces the names and addresses of real hosts everywhere in a scenario, so that it can be published. */
+/** Replaces the names and addresses of real hosts everywhere in a scenario or a report, so that it can be published. */
 public final class InventedNames {
     /** RFC 2544 keeps 198.18.0.0/15 for tests: it is no address of a real host. */
     private static final String ADDRESS = "198.18.%d.%d";
 
-    private static final String INVENTED = "host\\d+|127\\..*|::1|localhost|198\\.18\\..*";
+    private static final String INVENTED = "|host\\d+|127\\..*|::1|localhost|198\\.18\\..*";
+    /** What may be a name or an address within a text. IPv6 comes first, because a colon ends any other name. */
+    private static final Pattern WORD =
+            Pattern.compile("\\p{XDigit}*(?::\\p{XDigit}*){2,7}|[\\p{L}\\p{N}_-]++(?:\\.[\\p{L}\\p{N}_-]++)*+");
+
+    private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final int BYTE = 256;
 
     private final Map<String, String> names = new HashMap<>();
+    private final Set<String> hosts = new LinkedHashSet<>();
+    private int number;
+    private int groups;
 
-    private InventedNames(Scenario scenario) {
-        int number = 0;
-        for (Host host : hosts(scenario)) {
-            number++;
-            names.put(host.address(), ADDRESS.formatted(number / BYTE, number % BYTE));
-            names.put(host.name(), String.format(Locale.ROOT, "host%02d", number));
+    private InventedNames() {}
+
+    /** For all hosts that a record names, however deep; it must be public, as all records in it. */
+    public static InventedNames of(Record whole) {
+        InventedNames invented = new InventedNames();
+        List<Record> parts = new ArrayList<>();
+        copy(whole, UnaryOperator.identity(), parts::add);
+        // first, so that name and address of a host get the same number
+        parts.stream()
+                .filter(Host.class::isInstance)
+                .map(Host.class::cast)
+                .forEach(host -> invented.add(host.name(), host.address()));
+        parts.forEach(invented::note);
+        return invented;
+    }
+
+    private void note(Record part) {
+        switch (part) {
+            case NodeAddress address -> add(address.host(), address.host());
+            case ClusterNode node -> add(node.hostname(), node.address().host());
+            case ReplicationTwin.Monitor monitor -> names.computeIfAbsent(monitor.name(), first -> "master" + ++groups);
+            case MasterReport master -> names.computeIfAbsent(master.name(), first -> "master" + ++groups);
+            default -> {}
         }
-        int group = 0;
-        if (scenario.stage() instanceof Scenario.Replicated copy) {
-            for (ReplicationTwin.Monitor monitor : copy.twin().monitors()) {
-                group++;
-                names.put(monitor.name(), "master" + group);
+    }
+
+    private void add(String name, String address) {
+        if (!name.isEmpty() && hosts.add(name)) {
+            number++;
+            names.put(name, String.format(Locale.ROOT, "host%02d", number));
+            if (!address.isEmpty() && hosts.add(address)) {
+                names.put(address, ADDRESS.formatted(number / BYTE, number % BYTE));
             }
         }
     }
 
-    private static List<Host> hosts(Scenario scenario) {
-        return switch (scenario.stage()) {
-            case Scenario.Sized lab -> List.of();
-            case Scenario.Copied copy -> copy.twin().hosts();
-            case Scenario.Replicated copy -> copy.twin().hosts();
-        };
-    }
-
     /** Names and addresses that readers could recognise. */
-    public static List<String> realNames(Scenario scenario) {
-        return hosts(scenario).stream()
-                .flatMap(host -> Stream.of(host.name(), host.address()))
-                .filter(name -> !name.matches(INVENTED))
-                .distinct()
-                .toList();
+    public List<String> realNames() {
+        return hosts.stream().filter(name -> !name.matches(INVENTED)).toList();
     }
 
-    /** The same scenario with other names. */
-    public static Scenario in(Scenario scenario) {
-        return (Scenario) new InventedNames(scenario).replaced(scenario);
+    /** The same record with other names, also within its texts. */
+    @SuppressWarnings("unchecked")
+    public <R extends Record> R in(R whole) {
+        return (R) copy(whole, this::replaced, part -> {});
     }
 
-    /** Settings are maps: they name no hosts, and may contain anything. */
-    private Object replaced(Object value) {
-        return switch (value) {
-            case String text -> names.getOrDefault(text, text);
-            case List<?> several -> several.stream().map(this::replaced).toList();
-            case Record parts ->
-                Records.make(
-                        parts.getClass(),
-                        Records.parts(parts).stream().map(this::replaced).toList());
+    private String replaced(String text) {
+        String whole = names.get(text);
+        return whole != null
+                ? whole
+                : WORD.matcher(text).replaceAll(found -> {
+                    String word = found.group();
+                    if (IPV4.matcher(word).matches() && !word.matches(INVENTED)) {
+                        add(word, word);
+                    }
+                    return Matcher.quoteReplacement(names.getOrDefault(word, word));
+                });
+    }
+
+    /** What has no text in it stays the same object. */
+    private static Object copy(Object value, UnaryOperator<String> texts, Consumer<Record> visitor) {
+        UnaryOperator<Object> inner = part -> copy(part, texts, visitor);
+        Object copy = switch (value) {
+            case String text -> texts.apply(text);
+            case Point figures -> figures;
+            case NodeId id -> id;
+            case Optional<?> maybe -> maybe.map(inner);
+            case List<?> several -> several.stream().map(inner).toList();
+            case Set<?> several -> several.stream().map(inner).collect(Collectors.toCollection(LinkedHashSet::new));
+            case Map<?, ?> pairs -> {
+                Map<Object, Object> other = new LinkedHashMap<>();
+                pairs.forEach((key, content) -> other.put(inner.apply(key), inner.apply(content)));
+                yield other;
+            }
+            case Record record -> {
+                visitor.accept(record);
+                List<Object> parts = Records.parts(record);
+                List<Object> others = parts.stream().map(inner).toList();
+                yield others.equals(parts) ? record : Records.make(record.getClass(), others);
+            }
             default -> value;
         };
+        return copy.equals(value) ? value : copy;
     }
 }

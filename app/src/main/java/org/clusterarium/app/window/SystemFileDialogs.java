@@ -49,7 +49,7 @@ final class SystemFileDialogs implements FileDialogs {
         FileChooser chooser = new FileChooser();
         String name = kind.name().toLowerCase(Locale.ROOT) + ".";
         chooser.setTitle(texts.get().get(name + title));
-        chooser.getExtensionFilters().setAll(new ExtensionFilter(texts.get().get(name + "kind"), "*" + kind.suffix()));
+        chooser.getExtensionFilters().setAll(new ExtensionFilter(texts.get().get(name + "kind"), kind.pattern()));
         if (folder.isDirectory()) {
             chooser.setInitialDirectory(folder);
         }

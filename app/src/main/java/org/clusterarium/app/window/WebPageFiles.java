@@ -50,10 +50,10 @@ final class WebPageFiles extends WindowFiles {
     }
 
     private void save(Deployment shown, Scenario scenario) {
-        List<String> names = InventedNames.realNames(scenario);
+        List<String> names = InventedNames.of(scenario).realNames();
         Optional<Boolean> replaces = names.isEmpty() ? Optional.of(false) : question.replaces(names);
         replaces.ifPresent(replace -> {
-            Scenario saved = replace ? InventedNames.in(scenario) : scenario;
+            Scenario saved = replace ? InventedNames.of(scenario).in(scenario) : scenario;
             String name = replace ? "cluster" : shown.name().strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
             save(FileKind.PAGE, name, file -> AtomicFile.publish(file, WebPage.of(saved, WebPage.Kind.WASM)));
         });

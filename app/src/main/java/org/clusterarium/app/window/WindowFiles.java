@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.views.shell.FileAction;
@@ -39,9 +40,13 @@ abstract class WindowFiles {
 
     /** Takes the files of a kind that are dropped onto the window; others go where they went before. */
     final void takeDropped(FileKind kind, Consumer<List<Path>> open) {
+        takeDropped(kind::isNameOf, open);
+    }
+
+    final void takeDropped(Predicate<Path> isTaken, Consumer<List<Path>> open) {
         Consumer<List<Path>> others = window.droppedFiles().get().orElse(files -> {});
         window.droppedFiles().set(Optional.of(files -> {
-            Map<Boolean, List<Path>> isMine = files.stream().collect(Collectors.partitioningBy(kind::isNameOf));
+            Map<Boolean, List<Path>> isMine = files.stream().collect(Collectors.partitioningBy(isTaken));
             open.accept(isMine.get(true));
             others.accept(isMine.get(false));
         }));

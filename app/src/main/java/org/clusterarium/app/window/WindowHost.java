@@ -265,7 +265,7 @@ final class WindowHost {
                     keep,
                     new ButtonType(words.get("page.names.cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
             alert.initOwner(owner);
-            alert.setTitle(words.get("page.save.title"));
+            alert.setTitle(words.get("page.names.title"));
             alert.setHeaderText(words.get("page.names.title"));
             return alert.showAndWait()
                     .filter(chosen -> chosen == replace || chosen == keep)

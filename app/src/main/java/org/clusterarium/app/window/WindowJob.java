@@ -131,6 +131,8 @@ final class WindowJob {
         // the last one is the first to take what is dropped
         List<WindowFiles> files = openers.and(
                 new WebPageFiles(window, dialogs, host.namesQuestion()),
+                new ReportFiles(window, dialogs, host.namesQuestion()),
+                new ServerLogFiles(window, dialogs),
                 new ExperimentFiles(window, dialogs),
                 new TableFiles(window, dialogs),
                 new KeyFiles(window, dialogs),

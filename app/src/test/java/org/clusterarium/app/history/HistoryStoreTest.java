@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -24,6 +25,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -92,6 +94,23 @@ class HistoryStoreTest {
         assertThat(store.points("shop", ONE, Metric.KEYS, START, START + 2 * DAY))
                 .extracting(Point::average)
                 .containsExactly(0L, 1L, 61L, 62L, 299L, 300L, 2000L);
+    }
+
+    @Test
+    void slotsAreKeptByTheHourForAYear() throws IOException {
+        List<SlotSample> samples = LongStream.of(0, 1, 23, 24, 30)
+                .mapToObj(hour -> SlotSample.of(START + hour * HOUR + MINUTE, slot -> slot == 300 ? -1 : slot * hour))
+                .toList();
+        store.put("shop", SlotSample.of(START + HOUR, slot -> 7));
+        for (SlotSample sample : samples) {
+            store.put("shop", sample);
+        }
+
+        assertThat(store.slots("shop", START + HOUR, START + 30 * HOUR)).isEqualTo(samples.subList(1, 4));
+        assertThat(store.slots("other", START, START + DAY)).isEmpty();
+
+        store.put("shop", SlotSample.of(START + 367 * DAY, slot -> 1));
+        assertThat(store.slots("shop", START, START + 2 * DAY)).isEqualTo(samples.subList(3, 5));
     }
 
     @Test

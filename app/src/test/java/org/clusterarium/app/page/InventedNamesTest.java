@@ -37,13 +37,13 @@ class InventedNamesTest {
                         new Scenario.Moment(
                                 3, new Happening.Sent(AT, List.of("CLUSTER", "MEET", "10.3.4.5", "7001")))));
 
-        assertThat(InventedNames.realNames(scenario)).containsExactly("billing-db", "10.3.4.5");
-        Scenario invented = InventedNames.in(scenario);
+        assertThat(InventedNames.of(scenario).realNames()).containsExactly("billing-db", "10.3.4.5");
+        Scenario invented = replaced(scenario);
 
         assertThat(ScenarioText.write(invented))
                 .doesNotContain("billing", "10.3.4.5")
                 .contains("host01", "198.18.0.1");
-        assertThat(InventedNames.realNames(invented)).isEmpty();
+        assertThat(InventedNames.of(invented).realNames()).isEmpty();
         assertThat(ScenarioText.read(ScenarioText.write(invented))).isEqualTo(invented);
     }
 
@@ -57,7 +57,7 @@ class InventedNamesTest {
                         "payments", AT, 1, new MonitorSettings(1, 5_000, 60_000, 1), List.of())),
                 "redis-7.0");
 
-        assertThat(ScenarioText.write(InventedNames.in(Scenario.of(new Scenario.Replicated(twin), 1))))
+        assertThat(ScenarioText.write(replaced(Scenario.of(new Scenario.Replicated(twin), 1))))
                 .doesNotContain("billing", "10.3.4.5", "payments")
                 .contains("master1");
     }
@@ -66,7 +66,11 @@ class InventedNamesTest {
     void aNewLabHasNone() {
         Scenario lab = Scenario.of(LabOptions.DEFAULT, 1);
 
-        assertThat(InventedNames.realNames(lab)).isEmpty();
-        assertThat(InventedNames.in(lab)).isEqualTo(lab);
+        assertThat(InventedNames.of(lab).realNames()).isEmpty();
+        assertThat(replaced(lab)).isEqualTo(lab);
+    }
+
+    private static Scenario replaced(Scenario scenario) {
+        return InventedNames.of(scenario).in(scenario);
     }
 }

@@ -20,9 +20,18 @@ public final class SnapshotObservation {
 
     /** Empty if no node answers. */
     public static Optional<ClusterObservation> of(DeploymentSnapshot snapshot) {
+        return of(snapshot, !snapshot.topology().has(Capability.BUS));
+    }
+
+    /** The same for a snapshot of a recording. The history and logs keep one picture of a cluster; without a view, no check would find anything in it. */
+    public static Optional<ClusterObservation> ofRecorded(DeploymentSnapshot snapshot) {
+        return of(snapshot, true);
+    }
+
+    private static Optional<ClusterObservation> of(DeploymentSnapshot snapshot, boolean sharesPicture) {
         List<NodeView> views = new ArrayList<>();
         snapshot.views().forEach((observer, view) -> views.add(new NodeView(observer, view)));
-        if (views.isEmpty() && !snapshot.topology().has(Capability.BUS)) {
+        if (views.isEmpty() && sharesPicture) {
             // snapshots keep own views of cluster members only: other servers share the one picture that was made of
             // their answers
             snapshot.nodes().values().stream()

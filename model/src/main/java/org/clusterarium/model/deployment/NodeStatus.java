@@ -71,6 +71,11 @@ public record NodeStatus(
                 Set.of());
     }
 
+    /** Whether keys and memory are known. They are not for a node that never answered, and for one that only logs tell about. */
+    public boolean hasFigures() {
+        return asOfMicros > 0;
+    }
+
     /** The same without what changes from one poll to the next while nothing happens. */
     public NodeStatus withoutFigures() {
         return new NodeStatus(

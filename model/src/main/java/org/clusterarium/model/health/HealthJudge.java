@@ -16,6 +16,7 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.RemoteConnection;
@@ -88,7 +89,9 @@ public final class HealthJudge {
                 last.map(one -> one.found().survey().observation());
         Optional<ClusterObservation> observation = valid.isPresent()
                 ? closer.map(one -> SnapshotObservation.refreshed(one, now))
-                : SnapshotObservation.of(now, closer);
+                : deployment.kind() == DeploymentKind.RECORDING
+                        ? SnapshotObservation.ofRecorded(now)
+                        : SnapshotObservation.of(now, closer);
         Optional<RemoteConnection> remote = deployment.remote().filter(one -> isPresent);
         List<Finding> findings = new ArrayList<>(RefusalCheck.with(
                 SnapshotCheck.check(now, observation),
@@ -101,7 +104,7 @@ public final class HealthJudge {
                         .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
                                 && lost.owner().equals(down.node())));
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
-        if (deployment.remote().isPresent()) {
+        if (deployment.present().remote().isPresent()) {
             observation.ifPresent(known -> findings.addAll(Prudence.check(known)));
         }
         Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());

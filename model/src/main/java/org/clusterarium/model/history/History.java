@@ -35,6 +35,11 @@ public interface History {
     /** How the deployment looked at a moment, without the views of single nodes. Empty if nothing had been recorded by then. */
     Optional<DeploymentSnapshot> snapshotAt(String deployment, long timeMicros) throws IOException;
 
-    /** The moments at which the topology changed. */
+    /** The keys in each range of slots, hour by hour, in order of time. None outside a cluster, and from a source that keeps none. */
+    default List<SlotSample> slots(String deployment, long fromMicros, long toMicros) throws IOException {
+        return List.of();
+    }
+
+    /** The moments at which the topology changed, in order of time. */
     List<Long> changes(String deployment, long fromMicros, long toMicros) throws IOException;
 }

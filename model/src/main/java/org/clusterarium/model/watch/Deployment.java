@@ -60,6 +60,11 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** The deployment whose {@link #history} this one replays; itself for all others. */
+    default Deployment present() {
+        return this;
+    }
+
     /** The commands that were sent to its servers lately. */
     default CommandLog commandLog() {
         return CommandLog.NONE;

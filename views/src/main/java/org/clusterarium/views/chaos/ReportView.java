@@ -3,6 +3,7 @@ package org.clusterarium.views.chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -38,6 +39,9 @@ public final class ReportView extends VBox {
     public ReportView(Messages messages) {
         this.messages = messages;
         getStyleClass().add("report");
+        getStylesheets()
+                .add(Objects.requireNonNull(ReportView.class.getResource("Chaos.css"))
+                        .toExternalForm());
         Label title = new Label(messages.get("story").toUpperCase(messages.locale()));
         title.getStyleClass().add("section-title");
         none.setWrapText(true);

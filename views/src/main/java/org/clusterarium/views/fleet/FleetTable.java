@@ -1,12 +1,15 @@
 package org.clusterarium.views.fleet;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.css.PseudoClass;
+import javafx.event.Event;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableCell;
@@ -21,6 +24,7 @@ import javafx.scene.layout.VBox;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.words.Quantities;
@@ -38,8 +42,8 @@ final class FleetTable extends TableView<FleetRow> {
     private final FleetWords words;
     private final Quantities quantities;
 
-    /** @param open shows or connects a deployment */
-    FleetTable(FleetWords words, Locale language, Consumer<FleetRow> open) {
+    FleetTable(FleetWords words, Locale language, FleetView.Ways ways) {
+        Consumer<FleetRow> open = ways::open;
         this.words = words;
         quantities = new Quantities(language);
         setId("fleet-table");
@@ -60,7 +64,7 @@ final class FleetTable extends TableView<FleetRow> {
         column("memory", 10, this::memory);
         column("commands", 9, row -> figure(words.commands(row)));
         chart();
-        column("outage", 9, row -> figure(words.lastIncident(row)));
+        column("outage", 9, row -> incident(row, ways));
     }
 
     /** With many rows, each takes one line. */
@@ -126,6 +130,22 @@ final class FleetTable extends TableView<FleetRow> {
         Label second = label(next, "fleet-next");
         second.setWrapText(true);
         return lines(problem, second);
+    }
+
+    /** A link. The keyboard reaches it through the menu of the row. */
+    private Node incident(FleetRow row, FleetView.Ways ways) {
+        Optional<Incident> last = row.status().flatMap(DeploymentStatus::lastIncident);
+        if (last.isEmpty()) {
+            return figure(words.lastIncident(row));
+        }
+        Hyperlink link = new Hyperlink(words.lastIncident(row));
+        link.getStyleClass().add("fleet-incident");
+        link.setMinWidth(Region.USE_PREF_SIZE);
+        link.setFocusTraversable(false);
+        link.setAccessibleHelp(words.text("menu.incident"));
+        link.setOnAction(event -> ways.open(row, last.get()));
+        link.setOnMouseClicked(Event::consume);
+        return link;
     }
 
     private Node memory(FleetRow row) {

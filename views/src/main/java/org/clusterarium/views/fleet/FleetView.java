@@ -23,6 +23,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
@@ -35,6 +37,9 @@ public final class FleetView extends VBox {
     public interface Ways {
         /** Shows a deployment; connects first if that is necessary. */
         void open(FleetRow row);
+
+        /** Shows the history of a deployment, with an incident selected. */
+        void open(FleetRow row, Incident incident);
 
         void connectNew();
 
@@ -62,7 +67,7 @@ public final class FleetView extends VBox {
         this.viewModel = viewModel;
         this.ways = ways;
         words = new FleetWords(language, ZoneId.systemDefault());
-        table = new FleetTable(words, language, ways::open);
+        table = new FleetTable(words, language, ways);
         setId("fleet");
         getStyleClass().add("fleet");
         getStylesheets()
@@ -174,6 +179,9 @@ public final class FleetView extends VBox {
         boolean isOpen = row.deployment().isPresent();
         List<MenuItem> items = new ArrayList<>();
         items.add(item(isOpen ? "open" : "connect", () -> ways.open(row)));
+        row.status()
+                .flatMap(DeploymentStatus::lastIncident)
+                .ifPresent(last -> items.add(item("incident", () -> ways.open(row, last))));
         row.settings().ifPresent(settings -> {
             if (isOpen) {
                 items.add(item("disconnect", () -> ways.disconnect(row.name())));

@@ -121,7 +121,7 @@ public final class HostsTreeViewModel {
             NodeNames names,
             ShardNumbering shards,
             NodeBadge badge) {
-        OptionalLong keys = status.filter(known -> known.asOfMicros() > 0)
+        OptionalLong keys = status.filter(NodeStatus::hasFigures)
                 .map(known -> OptionalLong.of(known.keys()))
                 .orElse(OptionalLong.empty());
         OptionalLong lag = status.map(NodeStatus::lagBytes).orElse(OptionalLong.empty());

@@ -52,9 +52,11 @@ public final class TotalsView extends VBox {
                         "totals.nodes.value", quantities.count(totals.answering()), quantities.count(totals.nodes())));
         put("masters", quantities.count(totals.masters()));
         put("replicas", quantities.count(totals.replicas()));
-        put("keys", quantities.count(totals.keys()));
-        put("data", quantities.bytes(totals.dataBytes()));
-        put("memory", quantities.bytes(totals.memoryBytes()));
+        // every server that tells its figures uses some memory
+        boolean isKnown = totals.memoryBytes() > 0 || totals.keys() > 0;
+        put("keys", isKnown ? quantities.count(totals.keys()) : Quantities.UNKNOWN);
+        put("data", isKnown ? quantities.bytes(totals.dataBytes()) : Quantities.UNKNOWN);
+        put("memory", isKnown ? quantities.bytes(totals.memoryBytes()) : Quantities.UNKNOWN);
         put("ops", messages.get("totals.ops.value", quantities.count(totals.opsPerSecond())));
     }
 

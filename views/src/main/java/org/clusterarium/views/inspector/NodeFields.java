@@ -138,8 +138,9 @@ final class NodeFields {
     }
 
     private void addFigures(List<Field> fields, NodeStatus status) {
-        fields.add(field("keys", quantities.count(status.keys())));
-        fields.add(field("memory", quantities.bytes(status.usedMemoryBytes())));
+        fields.add(field("keys", status.hasFigures() ? quantities.count(status.keys()) : Quantities.UNKNOWN));
+        fields.add(
+                field("memory", status.hasFigures() ? quantities.bytes(status.usedMemoryBytes()) : Quantities.UNKNOWN));
         fields.add(field("ops", messages.get("perSecond", quantities.rate(status.opsPerSecond()))));
         if (!status.version().isEmpty()) {
             fields.add(field("version", status.version()));

@@ -125,6 +125,14 @@ public final class MomentViewModel {
                 .isPresent();
     }
 
+    /** Whether the recording comes from the history of a deployment, to whose present {@link #goLive} leads. */
+    public boolean isPast() {
+        return deployment
+                .get()
+                .filter(chosen -> !chosen.present().equals(chosen))
+                .isPresent();
+    }
+
     /** The clock of a simulation, empty for all else. */
     public Optional<SimulationClock> clock() {
         return deployment.get().flatMap(Deployment::clock);
@@ -137,11 +145,13 @@ public final class MomentViewModel {
 
     /** Follows the present again; a recording rests at its end instead. */
     public void goLive() {
-        if (isRecording()) {
+        if (isPast()) {
+            deployment.set(deployment.get().map(Deployment::present));
+        } else if (isRecording()) {
             seek(Long.MAX_VALUE);
-            return;
+        } else {
+            follow(1);
         }
-        follow(1);
     }
 
     private void follow(double presentSpeed) {
@@ -240,6 +250,8 @@ public final class MomentViewModel {
             show(current.timeline(), Math.round(next));
         } else if (current.clock().isPresent()) {
             follow(speed.get());
+        } else if (isRecording()) {
+            seek(Long.MAX_VALUE);
         } else {
             goLive();
         }

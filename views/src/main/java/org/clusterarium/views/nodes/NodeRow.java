@@ -31,4 +31,7 @@ public record NodeRow(
         OptionalLong worstAnswer,
         boolean isSlow,
         String version,
-        Optional<NodeVitals> vitals) {}
+        Optional<NodeVitals> vitals) {
+    /** Keys or memory that the node never told. */
+    static final long UNKNOWN = -1;
+}

@@ -78,8 +78,14 @@ public final class NodesView extends StackPane {
         add("name", NodeRow::name, NodeRow::name);
         add("role", NodeRow::isMaster, row -> texts.get(row.isMaster() ? "master" : "replica"));
         add("slots", NodeRow::slots, row -> row.slots() == 0 ? "" : quantities.count(row.slots()));
-        add("keys", NodeRow::keys, row -> quantities.count(row.keys()));
-        add("memory", NodeRow::memoryBytes, row -> quantities.bytes(row.memoryBytes()));
+        add(
+                "keys",
+                NodeRow::keys,
+                row -> row.keys() == NodeRow.UNKNOWN ? Quantities.UNKNOWN : quantities.count(row.keys()));
+        add(
+                "memory",
+                NodeRow::memoryBytes,
+                row -> row.memoryBytes() == NodeRow.UNKNOWN ? Quantities.UNKNOWN : quantities.bytes(row.memoryBytes()));
         add("commands", NodeRow::commandsPerSecond, row -> quantities.count(row.commandsPerSecond()));
         add("lag", row -> row.lagBytes().orElse(-1), row -> text(row.lagBytes(), quantities::bytes));
         add(

@@ -23,7 +23,10 @@ record DeploymentPage(String id, Place place, Of of, Function<Context, Content> 
         /** What has slots. */
         CLUSTERS,
         /** Servers that can be asked. */
-        SERVERS
+        SERVERS,
+        /** What has a history. */
+        RECORDED,
+        UNRECORDED
     }
 
     /** Where the content stands. */

@@ -21,6 +21,7 @@ import org.clusterarium.views.commandlog.CommandLogViewModel;
 import org.clusterarium.views.console.ConsoleView;
 import org.clusterarium.views.control.SteadyScroll;
 import org.clusterarium.views.futures.FuturesView;
+import org.clusterarium.views.history.HistoryView;
 import org.clusterarium.views.inspector.InspectorView;
 import org.clusterarium.views.inspector.InspectorViewModel;
 import org.clusterarium.views.investigate.ClientsSubject;
@@ -62,7 +63,8 @@ final class DeploymentPages {
             new DeploymentPage("experiment", Place.BESIDE_PICTURE, Of.LABS, DeploymentPages::experiment),
             new DeploymentPage("futures", Place.BESIDE_PICTURE, Of.SIMULATIONS, DeploymentPages::futures),
             new DeploymentPage("events", Place.WHOLE, Of.ALL, DeploymentPages::events),
-            new DeploymentPage("charts", Place.WHOLE, Of.ALL, DeploymentPages::charts),
+            new DeploymentPage("charts", Place.WHOLE, Of.UNRECORDED, DeploymentPages::charts),
+            new DeploymentPage("history", Place.WHOLE, Of.RECORDED, DeploymentPages::history),
             new DeploymentPage("slowlog", Place.WHOLE, Of.SERVERS, DeploymentPages::slowLog),
             new DeploymentPage("clients", Place.WHOLE, Of.SERVERS, DeploymentPages::clients),
             new DeploymentPage(
@@ -81,7 +83,8 @@ final class DeploymentPages {
     /** Those that have something to say about the deployment that is shown. */
     static List<DeploymentPage> of(MomentViewModel moment) {
         Optional<Deployment> shown = moment.deployment().get();
-        Set<Of> kinds = EnumSet.of(Of.ALL);
+        Set<Of> kinds =
+                EnumSet.of(Of.ALL, shown.flatMap(Deployment::history).isPresent() ? Of.RECORDED : Of.UNRECORDED);
         if (shown.flatMap(Deployment::lab).isPresent()) {
             kinds.add(Of.LABS);
         }
@@ -207,9 +210,18 @@ final class DeploymentPages {
     }
 
     private static Content charts(Context of) {
-        MetricsView view =
-                new MetricsView(new MetricsViewModel(of.window().moment()), of.texts(MetricsView.class, "Metrics"));
+        MetricsView view = lastMinute(of);
         return new Content(view, view::pulse, view::dispose);
+    }
+
+    private static MetricsView lastMinute(Context of) {
+        return new MetricsView(new MetricsViewModel(of.window().moment()), of.texts(MetricsView.class, "Metrics"));
+    }
+
+    private static Content history(Context of) {
+        HistoryView view =
+                new HistoryView(of.window().history(), of.window().travel(), () -> lastMinute(of), of.language());
+        return new Content(scrolling(view), view::pulse, view::dispose);
     }
 
     private static Content futures(Context of) {

@@ -8,6 +8,12 @@ public enum FileAction {
     SAVE_SIMULATION,
     /** What is shown, as a web page that simulates it. */
     SAVE_PAGE,
+    /** State, incidents, findings and charts of the period that the page History shows. */
+    SAVE_REPORT,
+    /** The same as Markdown. */
+    SAVE_MARKDOWN,
+    /** Log files of servers, to replay their last failover. */
+    OPEN_LOGS,
     OPEN_PLAN,
     OPEN_LESSON,
     /** RDB files, to see what takes the memory. */

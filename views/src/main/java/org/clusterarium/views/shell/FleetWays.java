@@ -3,6 +3,7 @@ package org.clusterarium.views.shell;
 import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.fleet.FleetRow;
 import org.clusterarium.views.fleet.FleetView;
 
@@ -11,6 +12,13 @@ record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements F
     @Override
     public void open(FleetRow row) {
         row.deployment().ifPresentOrElse(window::watch, () -> row.settings().ifPresent(dialogs::openSaved));
+    }
+
+    @Override
+    public void open(FleetRow row, Incident incident) {
+        open(row);
+        window.history().showIncident(incident.startMicros());
+        window.showTab("history");
     }
 
     @Override

@@ -22,6 +22,7 @@ final class MomentButton extends Button {
     private final Messages texts;
     private final TopBarViewModel viewModel;
     private final DateTimeFormatter clock;
+    private final DateTimeFormatter dayAndClock;
     private final Subscription updates;
 
     MomentButton(MomentViewModel moment, Messages texts) {
@@ -29,6 +30,8 @@ final class MomentButton extends Button {
         this.texts = texts;
         viewModel = new TopBarViewModel(moment);
         clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(ZoneId.systemDefault());
+        dayAndClock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", texts.locale())
+                .withZone(ZoneId.systemDefault());
         setId("moment-pill");
         getStyleClass().addAll("pill", "pill-button");
         setMinWidth(USE_PREF_SIZE);
@@ -46,7 +49,7 @@ final class MomentButton extends Button {
     }
 
     private void toggle() {
-        if (moment.live().get() || moment.isRecording()) {
+        if (moment.live().get() || moment.isRecording() && !moment.isPast()) {
             moment.togglePlaying();
         } else {
             moment.goLive();
@@ -62,13 +65,14 @@ final class MomentButton extends Button {
         String speed = isPresent || pills.replaySpeed() == 1 ? "" : " " + SpeedText.of(pills.replaySpeed());
         Instant time = Instant.ofEpochMilli(
                 TimeUnit.MICROSECONDS.toMillis(moment.timeMicros().get()));
-        setText(texts.get(key(pills)) + speed + "  " + clock.format(time));
+        setText(texts.get(key(pills)) + speed + "  " + (moment.isPast() ? dayAndClock : clock).format(time));
     }
 
     private void show(Pills pills) {
         name(pills);
         setVisible(pills.mode().isPresent());
-        Hint.explain(this, texts.get(moment.isRecording() ? "moment.recording.help" : key(pills) + ".help"));
+        String kind = moment.isPast() ? "moment.past" : moment.isRecording() ? "moment.recording" : key(pills);
+        Hint.explain(this, texts.get(kind + ".help"));
         setGraphic(new FontIcon(
                 switch (pills.moment()) {
                     case LIVE -> "mdi2r-record";

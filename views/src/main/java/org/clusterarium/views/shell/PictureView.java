@@ -108,6 +108,7 @@ final class PictureView extends StackPane {
         timelineView = views.timeline();
         timelineView.getStyleClass().add("panel");
         offerExports(timelineView);
+        timelineView.addTool(window.travel().field());
         enableMoves(views, menu, hostsModel, language);
         Messages futureTexts = Messages.of(FuturesView.class, "Futures", language);
         futures = new FuturesViewModel(window.moment(), window.deployments(), window.compared(), futureTexts);

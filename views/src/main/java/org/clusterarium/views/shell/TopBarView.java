@@ -234,6 +234,9 @@ final class TopBarView extends HBox {
         window.files(FileAction.OPEN_RECORDING)
                 .get()
                 .ifPresent(choose -> items.add(item(messages.get("action.openRecording"), choose)));
+        window.files(FileAction.OPEN_LOGS)
+                .get()
+                .ifPresent(choose -> items.add(item(messages.get("action.openLogs"), choose)));
         if (window.simulations().get().isPresent() && current().isPresent()) {
             items.add(item(messages.get("action.copyIntoSimulation"), window.simulating()::copy));
         }

@@ -63,6 +63,7 @@ final class WindowActions {
     ActionRegistry register(Reach reach) {
         addTime(reach);
         addRecordings();
+        registry.addAll(this::history);
         addConnections(reach.dialogs());
         addSimulations();
         new OperationActions(window, messages).addTo(registry);
@@ -114,6 +115,24 @@ final class WindowActions {
                                 window.files(FileAction.SAVE_FILM).get()))
                 .flatMap(action -> action)
                 .toList());
+    }
+
+    private List<WindowAction> history() {
+        Optional<String> obstacle =
+                window.moment().deployment().get().flatMap(Deployment::history).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(messages.get("obstacle.noHistory"));
+        return Stream.of(
+                        offered("saveReport", FileAction.SAVE_REPORT, obstacle),
+                        offered("saveMarkdown", FileAction.SAVE_MARKDOWN, obstacle),
+                        offered("openLogs", FileAction.OPEN_LOGS, Optional.empty()))
+                .flatMap(action -> action)
+                .toList();
+    }
+
+    private Stream<WindowAction> offered(String id, FileAction file, Optional<String> obstacle) {
+        return window.files(file).get().stream()
+                .map(run -> new WindowAction(id, messages.get("action." + id), List.of(), obstacle, run));
     }
 
     /** Nothing where the application offers no such thing. */
@@ -327,7 +346,7 @@ final class WindowActions {
 
     private Optional<String> needsPresent() {
         return needsDeployment()
-                .or(() -> window.moment().isRecording()
+                .or(() -> window.moment().isRecording() && !window.moment().isPast()
                         ? Optional.of(messages.get("obstacle.recording"))
                         : Optional.empty());
     }

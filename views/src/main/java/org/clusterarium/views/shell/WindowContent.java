@@ -66,6 +66,7 @@ final class WindowContent extends StackPane {
         ghost.follow(this);
         registry = new WindowActions(window, lab, messages).register(new Reach());
         registry.addAll(wizards::actions);
+        window.setOnShowTab(id -> deployment().selectTab(id));
         topBar = new TopBarView(window, messages, dialogs, this::run);
         topBar.offer(wizards);
         dialogs.setOnCreate(wizards::createWhenConnected);

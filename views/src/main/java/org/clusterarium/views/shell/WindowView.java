@@ -251,7 +251,7 @@ public final class WindowView extends StackPane {
         boolean typing = event.getTarget() instanceof TextInputControl;
         boolean plain = !event.isShortcutDown() && !event.getCode().isFunctionKey();
         if (event.getCode() == KeyCode.ESCAPE) {
-            window.escape();
+            new EscapeKey(window).press();
             content.requestFocus();
         } else if (!(typing && plain) && content.registry().run(event)) {
             event.consume();

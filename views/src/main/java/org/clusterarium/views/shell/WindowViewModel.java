@@ -30,6 +30,7 @@ import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.views.console.ConsoleViewModel;
 import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.fleet.FleetViewModel;
+import org.clusterarium.views.history.HistoryViewModel;
 import org.clusterarium.views.hosts.HostsTreeViewModel;
 import org.clusterarium.views.investigate.InvestigationView;
 import org.clusterarium.views.key.KeySearchViewModel;
@@ -45,7 +46,6 @@ import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.timeline.MissedEvents;
 import org.clusterarium.views.timeline.TimelineViewModel;
-import org.clusterarium.views.words.Messages;
 
 /**
  * State of the whole window: which deployments there are, which page is shown, and how it looks. Everything here belongs to the
@@ -94,6 +94,9 @@ public final class WindowViewModel {
     private final ConsoleViewModel console;
     private final SimulatingViewModel simulating;
     private final KeySpaceViewModel keySpace;
+    private final HistoryViewModel history;
+    private final TimeTravel travel = new TimeTravel(this);
+    private Consumer<String> tabs = id -> {};
     private final Map<String, Double> splits;
     private final Executor windowThread;
     private double width;
@@ -107,6 +110,8 @@ public final class WindowViewModel {
         keys = new KeySearchViewModel(moment, windowThread);
         console = new ConsoleViewModel(moment, windowThread);
         keySpace = new KeySpaceViewModel(moment, windowThread);
+        history = new HistoryViewModel(moment, HistoryViewModel.BACKGROUND, windowThread);
+        timeline.setBeyond(travel::beyond);
         simulating = new SimulatingViewModel(moment, operations.staged(), windowThread);
         theme.set(settings.theme());
         language.set(settings.language());
@@ -167,6 +172,24 @@ public final class WindowViewModel {
     /** What takes the memory of the deployment. */
     public KeySpaceViewModel keySpace() {
         return keySpace;
+    }
+
+    /** What was recorded of the deployment. */
+    public HistoryViewModel history() {
+        return history;
+    }
+
+    TimeTravel travel() {
+        return travel;
+    }
+
+    /** Selects a page of the deployment that is shown, by the id of its tab. */
+    void showTab(String id) {
+        tabs.accept(id);
+    }
+
+    void setOnShowTab(Consumer<String> action) {
+        tabs = action;
     }
 
     /** Everything about changing the deployment. */
@@ -236,7 +259,11 @@ public final class WindowViewModel {
         if (compared.get().filter(deployment::equals).isPresent()) {
             compared.set(Optional.empty());
         }
-        if (moment.deployment().get().filter(deployment::equals).isPresent()) {
+        if (moment.deployment()
+                .get()
+                .map(Deployment::present)
+                .filter(deployment::equals)
+                .isPresent()) {
             moment.deployment().set(Optional.empty());
             page.set(home());
             if (page.get() instanceof Page.Empty) {
@@ -404,34 +431,6 @@ public final class WindowViewModel {
     /** How a table is saved as CSV; set by the application, empty while there is no way. Must not block. */
     public ObjectProperty<Optional<InvestigationView.Saver>> saveTable() {
         return saveTable;
-    }
-
-    /** What Esc gives up: the selection first, then the staged plan. A presentation ends only when it is pressed again: some remotes send it. */
-    void escape() {
-        boolean isTold = notice.get().equals(Optional.of(howToEnd()));
-        dismissNotice();
-        operations.staged().dismissProblem();
-        if (!selection.slots().get().isEmpty()) {
-            selection.slots().set(SlotSet.EMPTY);
-        } else if (selection.node().get().isPresent()
-                || selection.host().get().isPresent()
-                || selection.slot().get() != SelectionViewModel.NO_SLOT) {
-            selection.slot().set(SelectionViewModel.NO_SLOT);
-            selection.node().set(Optional.empty());
-            selection.host().set(Optional.empty());
-        } else if (presenting.get() && isTold) {
-            present();
-        } else if (presenting.get()) {
-            tell(howToEnd());
-        } else {
-            operations.staged().clear();
-        }
-    }
-
-    private Notice howToEnd() {
-        return new Notice(
-                Notice.Severity.INFO,
-                Messages.of(WindowView.class, "Shell", language.get()).get("present.end"));
     }
 
     /** What can be done with the program itself; set by the application, empty while it offers nothing. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
@@ -48,6 +49,11 @@ public final class TimelineView extends VBox implements FrameView {
         getStylesheets().add(styles);
         setMinWidth(200);
         listen();
+    }
+
+    /** Adds a control to the row above the lanes. */
+    public void addTool(Node tool) {
+        transport.add(tool);
     }
 
     /** What can be exported; without anything the button is not shown. */

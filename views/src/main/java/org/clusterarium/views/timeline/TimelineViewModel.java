@@ -3,6 +3,7 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -31,6 +32,7 @@ public final class TimelineViewModel {
     private final SelectionViewModel selection;
     private TimeWindow window = new TimeWindow(0, FIRST_SPAN_MICROS);
     private boolean moved;
+    private IntConsumer beyond = direction -> {};
     private Supplier<Map<Long, String>> notes = Map::of;
     private Optional<LaneHistory> history = Optional.empty();
     private LanesKey key = new LanesKey(window, -1, -1);
@@ -137,6 +139,18 @@ public final class TimelineViewModel {
         moment.seek(micros);
     }
 
+    /** Rests at a moment, with some time before it and more after it. */
+    public void showAround(long micros, long spanMicros) {
+        moment.seek(micros);
+        moved = false;
+        window = new TimeWindow(moment.timeMicros().get() - spanMicros / 4, spanMicros);
+    }
+
+    /** Who is asked for an event before (-1) or after (1) all that the timeline has. */
+    public void setBeyond(IntConsumer action) {
+        beyond = action;
+    }
+
     /** Moves to the event before the moment, if there is one. */
     public void toPreviousEvent() {
         moment.timeline()
@@ -145,7 +159,7 @@ public final class TimelineViewModel {
                         .reversed()
                         .stream()
                         .findFirst()
-                        .ifPresent(mark -> seek(mark.timeMicros())));
+                        .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> beyond.accept(-1)));
     }
 
     /** Moves to the event after the moment, if there is one; a simulation goes on until there is. */
@@ -157,6 +171,8 @@ public final class TimelineViewModel {
                     if (moment.clock().isPresent()) {
                         moment.live().set(true);
                         moment.advance(SimulationClock::toNextTurn);
+                    } else {
+                        beyond.accept(1);
                     }
                 });
     }

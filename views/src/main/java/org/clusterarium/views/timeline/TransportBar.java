@@ -54,7 +54,8 @@ final class TransportBar extends HBox {
         // the top bar says which moment is shown
         live.visibleProperty()
                 .bind(moment.live()
-                        .or(Bindings.createBooleanBinding(moment::isRecording, moment.deployment()))
+                        .or(Bindings.createBooleanBinding(
+                                () -> moment.isRecording() && !moment.isPast(), moment.deployment()))
                         .not());
         live.managedProperty().bind(live.visibleProperty());
         state.setId("timeline-state");
@@ -74,6 +75,11 @@ final class TransportBar extends HBox {
                         button("zoomOut", new FontIcon("mdi2m-magnify-minus-outline"), () -> zoom(1.6)),
                         button("zoomIn", new FontIcon("mdi2m-magnify-plus-outline"), () -> zoom(1 / 1.6)),
                         export);
+    }
+
+    /** Before the buttons that zoom. */
+    void add(Node tool) {
+        getChildren().add(getChildren().indexOf(state) + 2, tool);
     }
 
     void setExports(List<MenuItem> offered) {
@@ -164,12 +170,12 @@ final class TransportBar extends HBox {
             shown = text;
             state.setText(text);
             state.setVisible(!text.isEmpty());
-            String icon = playing ? "mdi2p-pause" : "mdi2p-play";
-            if (!icon.equals(playIcon.getIconLiteral())) {
-                playIcon.setIconLiteral(icon);
-                play.setAccessibleText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
-                play.getTooltip().setText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
-            }
+        }
+        String icon = playing ? "mdi2p-pause" : "mdi2p-play";
+        if (!icon.equals(playIcon.getIconLiteral())) {
+            playIcon.setIconLiteral(icon);
+            play.setAccessibleText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
+            play.getTooltip().setText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
         }
         Double now = moment.speed().get();
         if (!now.equals(speed.getValue()) && speed.getItems().contains(now) && !speed.isShowing()) {

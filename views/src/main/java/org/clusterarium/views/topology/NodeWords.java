@@ -97,7 +97,10 @@ final class NodeWords {
 
     private String[] masterCaptions(NodeShape shape) {
         int count = shape.node().slots().size();
-        String keys = quantities.brief(shape.status().map(NodeStatus::keys).orElse(0L));
+        String keys = shape.status()
+                .filter(NodeStatus::hasFigures)
+                .map(known -> quantities.brief(known.keys()))
+                .orElse("?");
         if (count == 0) {
             return new String[] {
                 topology.has(Capability.SLOTS) ? messages.get("node.noSlots") : messages.get("node.keys", keys)

@@ -6,6 +6,9 @@ import org.clusterarium.model.preview.Estimate;
 
 /** Numbers as people read them, in the language of the window. */
 public final class Quantities {
+    /** Stands for a figure that is not known. */
+    public static final String UNKNOWN = "–";
+
     private static final long KIB = 1024;
     private static final String[] UNITS = {"KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
@@ -24,7 +27,7 @@ public final class Quantities {
 
     /** Rounded; a dash for what is not known. */
     public String count(double value) {
-        return Double.isNaN(value) ? "–" : count(Math.round(value));
+        return Double.isNaN(value) ? UNKNOWN : count(Math.round(value));
     }
 
     /** Thousands and millions with two or three digits, e.g. {@code 4.1k}, {@code 41k}. */

@@ -17,6 +17,7 @@ import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.session.key.KeyWork;
 import org.clusterarium.app.session.survey.NodeTroubles;
 import org.clusterarium.app.session.survey.SentinelSurvey;
+import org.clusterarium.app.session.survey.SlotCensus;
 import org.clusterarium.app.session.survey.WallClock;
 import org.clusterarium.app.session.watch.ClusterSession;
 import org.clusterarium.app.session.watch.MetricRound;
@@ -40,6 +41,7 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.observe.GossipWitness;
 import org.clusterarium.model.observe.MonitoredGroups;
@@ -203,6 +205,15 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
     public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
         return MetricRound.read(gateway.watcher(), lens.known()::reachable, latest());
+    }
+
+    /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */
+    public SlotSample countSlots() {
+        return SlotCensus.take(
+                gateway.watcher(),
+                lens.known()::reachable,
+                latest(),
+                () -> !Thread.currentThread().isInterrupted());
     }
 
     /** Polls now instead of at the next interval. Never blocks. */

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.SlotReadings.Gap;
 
@@ -34,6 +37,15 @@ final class SlotRound {
         this.nowMicros = nowMicros;
         troubles = new NodeTroubles(nowMicros);
         questions = new NodeQuestions(watcher, troubles, pace);
+    }
+
+    /** The masters that can be asked. */
+    static List<Owner> owners(ClusterTopology topology, BiFunction<NodeId, NodeAddress, NodeAddress> reachable) {
+        return topology.masters().stream()
+                .filter(node -> node.isUsable() && !node.slots().isEmpty())
+                .map(node ->
+                        new Owner(reachable.apply(node.id(), node.address()).withoutBus(), node.slots()))
+                .toList();
     }
 
     /**

@@ -104,11 +104,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     }
 
     private void round(SlotBoard wanted) {
-        List<SlotRound.Owner> owners = topology.get().masters().stream()
-                .filter(node -> node.isUsable() && !node.slots().isEmpty())
-                .map(node -> new SlotRound.Owner(
-                        reachable.apply(node.id(), node.address()).withoutBus(), node.slots()))
-                .toList();
+        List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
         int perSecond = Math.min(AT_MOST, PER_MASTER * Math.max(1, owners.size()));
         new SlotRound(wanted, watcher, QuestionPace.of(perSecond, AT_ONCE), nowMicros)
                 .walk(owners, () -> isWatched() && board == wanted);

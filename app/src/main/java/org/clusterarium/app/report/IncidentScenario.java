@@ -1,0 +1,109 @@
+package org.clusterarium.app.report;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.clusterarium.app.page.WebPage;
+import org.clusterarium.app.session.lab.TwinMaker;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.simulator.twin.Happening;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.Twin;
+import org.clusterarium.simulator.virtual.VirtualRun;
+import org.clusterarium.views.report.ReportFacts;
+
+/**
+ * An incident as a simulation: the servers as they were before it, which then fail and return in the recorded order.
+ *
+ * @param before {@link DeploymentSnapshot#EMPTY} if it was not recorded
+ * @param settings of each server as they are now; empty if they are unknown
+ */
+public record IncidentScenario(
+        Incident incident, DeploymentSnapshot before, Map<NodeId, Map<String, String>> settings) {
+    private static final long BEFORE_FIRST_MICROS = 3_000_000;
+    /** A failover is over so long after the timeout. Longer pauses are cut to that. */
+    private static final long AFTER_TIMEOUT_MICROS = 15_000_000;
+
+    /** Whether anything happened that a simulation can repeat. */
+    static boolean hasFailure(Incident incident) {
+        return incident.facts().stream().anyMatch(fact -> failed(fact).isPresent());
+    }
+
+    private static Optional<NodeId> failed(IncidentFact fact) {
+        return switch (fact) {
+            case IncidentFact.MasterFailed failed -> Optional.of(failed.master());
+            case IncidentFact.ReplicaFailed failed -> Optional.of(failed.replica());
+            case IncidentFact.CutOff lost -> Optional.of(lost.node());
+            default -> Optional.empty();
+        };
+    }
+
+    /** The web page, or why there is none. */
+    ReportFacts.Replay replay() {
+        try {
+            Scenario scenario = scenario();
+            boolean isKnown = !before.topology().has(Capability.SLOTS)
+                    || settings.values().stream().anyMatch(one -> one.containsKey(Twin.NODE_TIMEOUT));
+            return new ReportFacts.Replay.Simulated(
+                    incident,
+                    new String(WebPage.of(scenario, WebPage.Kind.WASM), StandardCharsets.UTF_8),
+                    isKnown
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(scenario.stage().timeoutMillis()));
+        } catch (IOException | RuntimeException e) {
+            return new ReportFacts.Replay.Impossible(Failures.message(e));
+        }
+    }
+
+    /** @throws IllegalArgumentException saying what cannot be simulated */
+    Scenario scenario() {
+        if (before.topology().nodes().isEmpty()) {
+            throw new IllegalArgumentException("The state before the incident was not recorded.");
+        }
+        // a browser is slow, and more writes show nothing more
+        Scenario calm = TwinMaker.of(before, settings, LongStream.empty()).withWrites(Scenario.USUAL_WRITES);
+        VirtualRun run = VirtualRun.of(calm);
+        run.form();
+        long longestPause = calm.stage().timeoutMillis() * 1_000 + AFTER_TIMEOUT_MICROS;
+        long at = run.elapsedMicros() + BEFORE_FIRST_MICROS;
+        OptionalLong last = OptionalLong.empty();
+        Set<NodeId> dead = new HashSet<>();
+        List<Scenario.Moment> moments = new ArrayList<>();
+        for (IncidentFact fact : incident.facts()) {
+            Optional<Fault> fault = fact instanceof IncidentFact.Returned back
+                    ? twin(back.node(), run).filter(dead::remove).map(Fault.BootNode::new)
+                    : failed(fact)
+                            .flatMap(node -> twin(node, run))
+                            .filter(dead::add)
+                            .map(Fault.KillNode::new);
+            if (fault.isPresent()) {
+                at += Math.min(longestPause, fact.timeMicros() - last.orElse(fact.timeMicros()));
+                last = OptionalLong.of(fact.timeMicros());
+                moments.add(new Scenario.Moment(at, new Happening.Injected(fault.get())));
+            }
+        }
+        return calm.with(moments);
+    }
+
+    /** Only copies of clusters keep the ids. */
+    private Optional<NodeId> twin(NodeId real, VirtualRun run) {
+        return before.topology()
+                .node(real)
+                .flatMap(node -> before.topology().has(Capability.SLOTS)
+                        ? Optional.of(real)
+                        : run.idAt(node.address().hostAndPort()));
+    }
+}

@@ -1,0 +1,57 @@
+package org.clusterarium.app.window;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.logs.LogFiles;
+import org.clusterarium.model.serverlog.LogReading;
+import org.clusterarium.model.serverlog.LogReport;
+import org.clusterarium.views.shell.FileAction;
+import org.clusterarium.views.shell.LogReplay;
+import org.clusterarium.views.shell.Notice;
+import org.clusterarium.views.shell.WindowViewModel;
+
+/** Log files of servers, chosen or dropped onto the window: the window replays their last failover. */
+final class ServerLogFiles extends WindowFiles {
+    /** Also rotated and compressed logs, and the file that tells who owns which slots. */
+    private static final Pattern NAME = Pattern.compile("(?i).*\\.(log([.-].*)?|gz|out|txt|conf)");
+
+    private final FileDialogs dialogs;
+
+    ServerLogFiles(WindowViewModel window, FileDialogs dialogs) {
+        super(window, dialogs);
+        this.dialogs = dialogs;
+    }
+
+    @Override
+    void install() {
+        window.files(FileAction.OPEN_LOGS).set(Optional.of(() -> open(dialogs.toOpenSeveral(FileKind.LOG))));
+        takeDropped(ServerLogFiles::isLog, this::open);
+    }
+
+    static boolean isLog(Path file) {
+        return NAME.matcher(String.valueOf(file.getFileName())).matches() || Files.isDirectory(file);
+    }
+
+    /** Replays the files together, or tells why that is not possible. */
+    void open(List<Path> files) {
+        if (files.isEmpty()) {
+            return;
+        }
+        tell(Notice.Severity.INFO, text(FileKind.LOG, "reading"));
+        Path first = files.getFirst().toAbsolutePath().normalize();
+        load(FileKind.LOG, first, any -> {
+            LogFiles read = LogFiles.read(files, ZoneId.systemDefault());
+            if (read.files().isEmpty()) {
+                throw new IOException(read.complaints().stream().findFirst().orElse(text(FileKind.LOG, "none")));
+            }
+            LogReport report = LogReading.read(String.valueOf(first.getFileName()), read.files());
+            window.onWindowThread(() -> new LogReplay(window, report).show(read.complaints()));
+        });
+    }
+}

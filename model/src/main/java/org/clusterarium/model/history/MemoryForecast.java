@@ -1,0 +1,124 @@
+package org.clusterarium.model.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * When the first master will reach its {@code maxmemory}.
+ *
+ * <p>The forecast uses the peak of each day, so the rhythm of day and night is no trend. The growth is the median of the slopes between all pairs of days
+ * (the Theil–Sen estimator), so one import is no trend either. The quartiles of these slopes give the earliest and the latest day.
+ */
+public sealed interface MemoryForecast {
+    /** So many days are looked at. */
+    int DAYS = 14;
+    /** Fewer show no trend. */
+    int LEAST_DAYS = 4;
+
+    /** @param days that have enough figures, fewer than {@link #LEAST_DAYS} */
+    record TooEarly(int days) implements MemoryForecast {}
+
+    /** No master grew on most of the days. */
+    record Steady(int days) implements MemoryForecast {}
+
+    /** A master is at its limit: it evicts keys or refuses writes. */
+    record Full(NodeId master, long limitBytes) implements MemoryForecast {}
+
+    /** Only masters without a limit grow; this one is the fastest. */
+    record Unlimited(NodeId master, long bytesPerDay, int days) implements MemoryForecast {}
+
+    /**
+     * This master will reach its limit first.
+     *
+     * @param days that were observed
+     * @param left days until then
+     * @param withAnotherMaster the same if a new master took an equal share of the slots of each; empty outside a cluster
+     */
+    record Filling(
+            NodeId master,
+            long limitBytes,
+            long bytesPerDay,
+            int days,
+            DaysLeft left,
+            Optional<DaysLeft> withAnotherMaster)
+            implements MemoryForecast {
+        /** A trend says nothing about the time after so many days. */
+        public int horizonDays() {
+            return 10 * days;
+        }
+    }
+
+    /** Days from now, {@code earliest <= likely <= latest}. */
+    record DaysLeft(double earliest, double likely, double latest) {}
+
+    /**
+     * What is known about a master.
+     *
+     * @param memory its {@link Metric#MEMORY} in the last {@link #DAYS} days
+     * @param limitBytes 0 if it has none
+     */
+    record Master(NodeId id, List<Point> memory, long limitBytes) {}
+
+    /** @param canAddMaster whether slots can move to another master */
+    static MemoryForecast of(List<Master> masters, boolean canAddMaster, long nowMicros) {
+        List<MemoryTrend> trends = masters.stream()
+                .map(master -> new MemoryTrend(master, nowMicros))
+                .toList();
+        Optional<MemoryTrend> full = trends.stream().filter(MemoryTrend::isFull).findFirst();
+        if (full.isPresent()) {
+            return new Full(full.get().id(), full.get().limitBytes());
+        }
+        int days = trends.stream().mapToInt(MemoryTrend::days).max().orElse(0);
+        if (days < LEAST_DAYS) {
+            return new TooEarly(days);
+        }
+        List<MemoryTrend> growing = trends.stream().filter(MemoryTrend::grows).toList();
+        List<MemoryTrend> filling =
+                growing.stream().filter(trend -> trend.limitBytes() > 0).toList();
+        if (filling.isEmpty()) {
+            return growing.stream()
+                    .max(Comparator.comparingLong(MemoryTrend::bytesPerDay))
+                    .<MemoryForecast>map(fastest -> new Unlimited(fastest.id(), fastest.bytesPerDay(), fastest.days()))
+                    .orElse(new Steady(days));
+        }
+        MemoryTrend first = first(filling, 1);
+        double kept = masters.size() / (masters.size() + 1.0);
+        return new Filling(
+                first.id(),
+                first.limitBytes(),
+                first.bytesPerDay(),
+                first.days(),
+                first.left(1),
+                canAddMaster ? Optional.of(first(filling, kept).left(kept)) : Optional.empty());
+    }
+
+    private static MemoryTrend first(List<MemoryTrend> filling, double share) {
+        return Collections.min(
+                filling, Comparator.comparingDouble(trend -> trend.left(share).likely()));
+    }
+
+    /** The forecast for the masters of a topology. Reads the history: not for the thread that draws. */
+    static MemoryForecast read(History history, String deployment, ClusterTopology topology, long nowMicros)
+            throws IOException {
+        List<Master> masters = new ArrayList<>();
+        for (ClusterNode node : topology.masters()) {
+            if (topology.isServing(node)) {
+                List<Point> limits =
+                        history.points(deployment, node.id(), Metric.MEMORY_LIMIT, nowMicros - Period.DAY, nowMicros);
+                masters.add(new Master(
+                        node.id(),
+                        history.points(deployment, node.id(), Metric.MEMORY, nowMicros - DAYS * Period.DAY, nowMicros),
+                        limits.isEmpty() ? 0 : limits.getLast().maximum()));
+            }
+        }
+        return of(masters, topology.has(Capability.SLOTS), nowMicros);
+    }
+}

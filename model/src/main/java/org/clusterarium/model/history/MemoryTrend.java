@@ -1,0 +1,92 @@
+package org.clusterarium.model.history;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.clusterarium.model.topology.NodeId;
+
+/** How the memory of one master grows; {@link MemoryForecast} explains the method. */
+final class MemoryTrend {
+    /** A day with fewer recorded hours may have missed its peak. */
+    private static final int LEAST_HOURS = 6;
+    /** A server that evicts keys stays just below its limit. */
+    private static final double FULL = 0.99;
+    /** Less growth in a day, as a share of the memory, is the noise of buffers. */
+    private static final double LEAST_GROWTH = 0.0005;
+
+    private final MemoryForecast.Master master;
+    /** By days before now. */
+    private final NavigableMap<Long, Long> peaks = new TreeMap<>();
+    /** In bytes per day, ascending. */
+    private final List<Double> slopes = new ArrayList<>();
+
+    private final long latestPeak;
+
+    MemoryTrend(MemoryForecast.Master master, long nowMicros) {
+        this.master = master;
+        Map<Long, List<Point>> days = master.memory().stream()
+                .collect(Collectors.groupingBy(point -> (nowMicros - 1 - point.timeMicros()) / Period.DAY));
+        days.forEach((ago, points) -> {
+            long hours = points.stream()
+                    .map(point -> point.timeMicros() / Period.HOUR)
+                    .distinct()
+                    .count();
+            if (hours >= LEAST_HOURS) {
+                peaks.put(ago, peak(points));
+            }
+        });
+        latestPeak = peak(days.getOrDefault(0L, List.of()));
+        peaks.forEach((later, high) -> peaks.tailMap(later, false)
+                .forEach((earlier, low) -> slopes.add((double) (high - low) / (earlier - later))));
+        Collections.sort(slopes);
+    }
+
+    private static long peak(List<Point> points) {
+        return points.stream().mapToLong(Point::maximum).max().orElse(0);
+    }
+
+    NodeId id() {
+        return master.id();
+    }
+
+    long limitBytes() {
+        return master.limitBytes();
+    }
+
+    int days() {
+        return peaks.size();
+    }
+
+    /** A peak alone may have been above a limit that is gone, or before keys were deleted. */
+    boolean isFull() {
+        return limitBytes() > 0 && latestPeak > 0 && master.memory().getLast().maximum() >= FULL * limitBytes();
+    }
+
+    /** Whether three quarters of all pairs of days show growth. */
+    boolean grows() {
+        return days() >= MemoryForecast.LEAST_DAYS && slope(0.25) > LEAST_GROWTH * level();
+    }
+
+    long bytesPerDay() {
+        return Math.round(slope(0.5));
+    }
+
+    /** @param share of its keys and of its growth that the master keeps, 1 for all */
+    MemoryForecast.DaysLeft left(double share) {
+        double free = Math.max(0, limitBytes() / share - level());
+        return new MemoryForecast.DaysLeft(free / slope(0.75), free / slope(0.5), free / slope(0.25));
+    }
+
+    /** The peak of today, also if today was recorded only in part. */
+    private double level() {
+        return Math.max(latestPeak, peaks.firstEntry().getValue() + peaks.firstKey() * slope(0.5));
+    }
+
+    private double slope(double quantile) {
+        return slopes.get((int) Math.round(quantile * (slopes.size() - 1)));
+    }
+}

@@ -1,0 +1,163 @@
+package org.clusterarium.model.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.observe.ChangeWitness;
+import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
+
+/**
+ * Makes a recording of some minutes of the history, which the window replays like any other. It has each change of the topology, and memory, keys and commands
+ * as they were recorded. Reads the history: not for the thread that draws.
+ */
+public final class PastReader {
+    /** A reshard changes the topology all the time; those nearest to the moment are kept. */
+    private static final int MOST_CHANGES = 300;
+
+    private static final List<Metric> SHOWN = List.of(Metric.MEMORY, Metric.KEYS, Metric.COMMANDS);
+
+    private final History history;
+    private final String deployment;
+    private final Map<Metric, Map<NodeId, Series>> figures = new EnumMap<>(Metric.class);
+
+    private PastReader(History history, String deployment) {
+        this.history = history;
+        this.deployment = deployment;
+    }
+
+    /**
+     * @param wanted the recording covers less if nothing was known at its beginning, or if there were very many changes
+     * @param momentMicros within that period; the recording has it
+     * @return empty if the deployment was not watched at that moment: its last known state may have changed unseen
+     */
+    public static Optional<Recording> read(History history, String deployment, Period wanted, long momentMicros)
+            throws IOException {
+        return new PastReader(history, deployment).read(wanted, momentMicros);
+    }
+
+    private Optional<Recording> read(Period wanted, long moment) throws IOException {
+        NavigableSet<Long> changes = new TreeSet<>(history.changes(deployment, wanted.fromMicros(), wanted.toMicros()));
+        long from = wanted.fromMicros();
+        long to = wanted.toMicros();
+        while (changes.size() > MOST_CHANGES) {
+            if (moment - changes.first() > changes.last() - moment) {
+                from = changes.removeFirst();
+            } else {
+                to = changes.removeLast() - 1;
+            }
+        }
+        readFigures(from, to);
+        if (!wasWatched(changes, moment)) {
+            return Optional.empty();
+        }
+        changes.add(from);
+        NavigableMap<Long, DeploymentSnapshot> states = new TreeMap<>();
+        for (long time : changes) {
+            history.snapshotAt(deployment, time).ifPresent(state -> states.put(time, state));
+        }
+        return states.isEmpty() ? Optional.empty() : Optional.of(recording(states, to));
+    }
+
+    private void readFigures(long from, long to) throws IOException {
+        for (Metric metric : SHOWN) {
+            Map<NodeId, Series> servers = new HashMap<>();
+            // after a week only hours are left, and a series needs neighbours to know them
+            history.points(deployment, metric, from - 2 * Period.HOUR, to + Period.HOUR)
+                    .forEach((node, points) -> servers.put(node, Series.of(points, 1)));
+            figures.put(metric, servers);
+        }
+    }
+
+    /** While no server answers there are no figures, but then there is an incident. */
+    private boolean wasWatched(NavigableSet<Long> changes, long moment) throws IOException {
+        return !changes.isEmpty()
+                || Series.recordedMicros(
+                                figures.getOrDefault(Metric.MEMORY, Map.of()).values(),
+                                Period.before(moment + 1, 2 * Period.MINUTE))
+                        > 0
+                || !history.incidents(deployment, moment, moment + 1).isEmpty();
+    }
+
+    private Recording recording(NavigableMap<Long, DeploymentSnapshot> states, long to) {
+        long from = states.firstKey();
+        List<TraceEvent> events = new ArrayList<>();
+        DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
+        for (DeploymentSnapshot state : states.values()) {
+            events.addAll(ChangeWitness.between(before, state));
+            before = state;
+        }
+        NavigableSet<Long> times = new TreeSet<>(states.keySet());
+        for (long minute = Math.ceilDiv(from, Period.MINUTE) * Period.MINUTE; minute < to; minute += Period.MINUTE) {
+            times.add(minute);
+        }
+        times.add(to);
+        List<DeploymentSnapshot> snapshots = times.stream()
+                .map(time -> at(time, states.floorEntry(time).getValue()))
+                .toList();
+        return new Recording(deployment, from, to, snapshots, events, List.of());
+    }
+
+    /** A stored state has the figures of the moment at which it began, perhaps months ago. */
+    private DeploymentSnapshot at(long time, DeploymentSnapshot state) {
+        if (time == state.timeMicros()) {
+            return state;
+        }
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>();
+        state.nodes()
+                .forEach((id, status) ->
+                        nodes.put(id, status.reachable() ? at(time, status, state.timeMicros()) : status));
+        return new DeploymentSnapshot(
+                time,
+                state.topology(),
+                state.hosts(),
+                nodes,
+                state.health(),
+                state.probe(),
+                state.views(),
+                state.links(),
+                state.sentinels());
+    }
+
+    private NodeStatus at(long time, NodeStatus status, long storedMicros) {
+        Optional<Point> memory = figure(Metric.MEMORY, status.id(), time)
+                .filter(point -> point.timeMicros() + Period.MINUTE > storedMicros);
+        if (memory.isEmpty()) {
+            return status;
+        }
+        return new NodeStatus(
+                status.id(),
+                status.process(),
+                true,
+                time,
+                figure(Metric.KEYS, status.id(), time).map(Point::average).orElse(status.keys()),
+                memory.get().average(),
+                figure(Metric.COMMANDS, status.id(), time)
+                        .map(point -> (double) point.average())
+                        .orElse(Double.NaN),
+                status.replicationOffset(),
+                OptionalLong.empty(),
+                status.masterLinkUp(),
+                status.version(),
+                status.copying(),
+                status.obstacles());
+    }
+
+    private Optional<Point> figure(Metric metric, NodeId node, long time) {
+        return Optional.ofNullable(figures.getOrDefault(metric, Map.of()).get(node))
+                .flatMap(series -> series.at(time));
+    }
+}

@@ -1,0 +1,62 @@
+package org.clusterarium.model.history;
+
+/**
+ * A stretch of the history, {@code from <= time < to}, in microseconds of Unix time.
+ */
+public record Period(long fromMicros, long toMicros) {
+    public static final long MINUTE = 60_000_000L;
+    public static final long HOUR = 60 * MINUTE;
+    public static final long DAY = 24 * HOUR;
+    /** As long as the history keeps anything. */
+    public static final long YEAR = 366 * DAY;
+    /** A shorter one has too few points for a line. */
+    private static final long SHORTEST = 10 * MINUTE;
+
+    /** @throws IllegalArgumentException unless it begins before it ends */
+    public Period {
+        if (toMicros <= fromMicros) {
+            throw new IllegalArgumentException("A period must begin before it ends: " + fromMicros + " … " + toMicros);
+        }
+    }
+
+    /** The period of this length that ends at a moment. */
+    public static Period before(long toMicros, long spanMicros) {
+        return new Period(toMicros - spanMicros, toMicros);
+    }
+
+    public long spanMicros() {
+        return toMicros - fromMicros;
+    }
+
+    public boolean contains(long micros) {
+        return micros >= fromMicros && micros < toMicros;
+    }
+
+    /** Where a moment lies: 0 at the beginning, 1 at the end. */
+    public double part(long micros) {
+        return (double) (micros - fromMicros) / spanMicros();
+    }
+
+    /** The reverse of {@link #part}. */
+    public long at(double part) {
+        return fromMicros + Math.round(part * spanMicros());
+    }
+
+    /** Longer (factor above 1) or shorter, between ten minutes and a year. One moment keeps its place. */
+    public Period zoomed(double factor, long aroundMicros) {
+        long span = Math.clamp(Math.round(spanMicros() * factor), SHORTEST, YEAR);
+        long from = aroundMicros - Math.round(part(aroundMicros) * span);
+        return new Period(from, from + span);
+    }
+
+    /** Later, or earlier for a negative time. */
+    public Period shifted(long micros) {
+        return new Period(fromMicros + micros, toMicros + micros);
+    }
+
+    /** Moved as little as necessary into the year that ends now. */
+    public Period inYearBefore(long nowMicros) {
+        Period late = shifted(Math.max(0, nowMicros - YEAR - fromMicros));
+        return late.shifted(Math.min(0, nowMicros - late.toMicros));
+    }
+}

@@ -1,0 +1,102 @@
+package org.clusterarium.views.history;
+
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.views.theme.Token;
+
+/** The marks and colours of a chart of the history, for the window and for reports. */
+public final class Axes {
+    private static final int STEPS = 4;
+    private static final List<Long> MINUTES = List.of(1L, 2L, 5L, 10L, 15L, 30L, 60L, 120L, 180L, 360L, 720L);
+    private static final List<Integer> DAYS = List.of(1, 2, 7, 14);
+
+    private Axes() {}
+
+    /** @param part of the axis, 0 at its beginning and 1 at its end */
+    public record Tick(double part, String label) {}
+
+    /** That of its shard. */
+    public static Token colour(Chart.Line line) {
+        return line.shard() == ShardNumbering.NONE ? Token.MUTED : Token.shard(line.shard());
+    }
+
+    /** That of its worst state. */
+    public static Token colour(Incident incident) {
+        return switch (incident.worst()) {
+            case OUTAGE -> Token.DANGER;
+            case AT_RISK -> Token.WARN;
+            case UNKNOWN, MAINTENANCE, HEALTHY -> Token.MUTED;
+        };
+    }
+
+    /** The end of the axis of values: a round figure that is at least the highest one. */
+    public static long top(Chart chart) {
+        return step(chart) * steps(chart);
+    }
+
+    /** Round values from 0 to {@link #top}. */
+    public static List<Tick> values(Chart chart, HistoryWords words) {
+        long step = step(chart);
+        long steps = steps(chart);
+        return LongStream.rangeClosed(0, steps)
+                .mapToObj(n -> new Tick((double) n / steps, words.value(chart.metric(), n * step)))
+                .toList();
+    }
+
+    private static long steps(Chart chart) {
+        return Math.max(1, Math.ceilDiv(chart.maximum(), step(chart)));
+    }
+
+    private static long step(Chart chart) {
+        long least = Math.max(1, chart.maximum() / (STEPS + 1) + 1);
+        Metric.Unit unit = chart.metric().unit();
+        long thousand = unit == Metric.Unit.BYTES || unit == Metric.Unit.BYTES_PER_SECOND ? 1_024 : 1_000;
+        long scale = unit == Metric.Unit.MICROS_PER_SECOND ? 1_000 : 1;
+        while (least / 500 > scale) {
+            scale *= thousand;
+        }
+        for (long round : new long[] {1, 2, 5, 10, 20, 50, 100, 200, 500}) {
+            if (round * scale >= least) {
+                return round * scale;
+            }
+        }
+        return thousand * scale;
+    }
+
+    /**
+     * Round times of the calendar.
+     *
+     * @param most how many there is room for, at least 1
+     */
+    public static List<Tick> times(Period period, int most, HistoryWords words) {
+        long least = period.spanMicros() / most;
+        ZonedDateTime midnight = Times.at(period.fromMicros(), words.zone()).truncatedTo(ChronoUnit.DAYS);
+        Optional<Long> minutes =
+                MINUTES.stream().filter(n -> n * Period.MINUTE >= least).findFirst();
+        Optional<Integer> days =
+                DAYS.stream().filter(n -> n * Period.DAY >= least).findFirst();
+        long months = Math.ceilDiv(least, 31 * Period.DAY);
+        // by the clock on the wall, so that marks stay round when daylight saving time begins
+        Stream<LocalDateTime> marks = minutes.isPresent()
+                ? Stream.iterate(midnight.toLocalDateTime(), time -> time.plusMinutes(minutes.get()))
+                : days.isPresent()
+                        ? Stream.iterate(midnight.toLocalDateTime(), time -> time.plusDays(days.get()))
+                        : Stream.iterate(midnight.toLocalDateTime().withDayOfMonth(1), time -> time.plusMonths(months));
+        return marks.map(time -> Times.micros(time.atZone(words.zone())))
+                .takeWhile(micros -> micros <= period.toMicros())
+                .filter(micros -> micros >= period.fromMicros())
+                .distinct()
+                .map(micros -> new Tick(period.part(micros), words.tick(micros, days.isEmpty())))
+                .toList();
+    }
+}

@@ -1,0 +1,227 @@
+package org.clusterarium.views.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javafx.scene.AccessibleRole;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.scene.shape.Rectangle;
+import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.history.Point;
+import org.clusterarium.model.history.SlotSample;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.theme.Token;
+
+/** The chart of a period with its legend. Pointer and keys move a cursor, zoom, and open a moment. */
+final class ChartView extends VBox {
+    private static final int MOST_NAMED = 12;
+    private static final int CURSOR_STEPS = 96;
+    /** A shorter drag is a click, and a click so near to an incident means the incident; in pixels. */
+    private static final double NEAR = 5;
+
+    private final HistoryViewModel viewModel;
+    private final HistoryWords words;
+    private final HistoryView.Ways ways;
+    private final CanvasStack canvas = new CanvasStack(2);
+    private final FlowPane legend = new FlowPane();
+    private Optional<Review> review = Optional.empty();
+    private Optional<Chart> chart = Optional.empty();
+    private Optional<SlotShades> shades = Optional.empty();
+    private Optional<ChartPainter> painter = Optional.empty();
+    private Optional<Long> cursor = Optional.empty();
+    private Optional<Double> pressedX = Optional.empty();
+    private int range;
+    private List<Object> drawn = List.of();
+
+    ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Ways ways) {
+        this.viewModel = viewModel;
+        this.words = words;
+        this.ways = ways;
+        canvas.setId("history-chart");
+        canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+        canvas.setAccessibleHelp(words.text("chart.keys"));
+        canvas.setMinHeight(140);
+        canvas.setPrefHeight(140);
+        legend.getStyleClass().add("history-legend");
+        VBox.setVgrow(canvas, Priority.ALWAYS);
+        getChildren().setAll(canvas, legend);
+        canvas.setOnMouseMoved(this::follow);
+        canvas.setOnMouseDragged(this::follow);
+        canvas.setOnMouseExited(event -> point(pressedX.isPresent() ? cursor : Optional.empty()));
+        canvas.addEventHandler(
+                MouseEvent.MOUSE_PRESSED,
+                event -> pressedX = Optional.of(event.getX()).filter(x -> event.isPrimaryButtonDown()));
+        canvas.setOnMouseReleased(this::release);
+        canvas.setOnScroll(event -> painter.filter(known -> event.getDeltaY() != 0)
+                .ifPresent(known -> viewModel.zoom(Math.pow(1.005, -event.getDeltaY()), known.time(event.getX()))));
+        canvas.setOnKeyPressed(this::onKey);
+    }
+
+    void show(Optional<Review> read, Predicate<Chart.Line> isShown) {
+        review = read;
+        chart = read.map(known -> known.chart().only(isShown));
+        shades = read.flatMap(Review::slots).map(SlotShades::new);
+        cursor = cursor.filter(
+                micros -> read.filter(known -> known.period().contains(micros)).isPresent());
+        drawn = List.of();
+    }
+
+    /** Called once per frame; draws only if the figures, the size or the colours have changed. */
+    void draw() {
+        List<Object> now = List.of(
+                canvas.canvasWidth(),
+                canvas.canvasHeight(),
+                canvas.palette().revision().get());
+        if (!now.equals(drawn)) {
+            drawn = now;
+            GraphicsContext graphics = canvas.wiped(0);
+            painter = review.flatMap(known -> chart.map(shown -> new ChartPainter(canvas, words, known, shown)));
+            painter.ifPresent(known -> known.paint(graphics));
+            point(cursor);
+        }
+    }
+
+    private void follow(MouseEvent event) {
+        painter.ifPresent(known -> range = known.range(event.getY()));
+        point(painter.map(known -> known.time(event.getX())));
+    }
+
+    private void release(MouseEvent event) {
+        Optional<Double> pressed = pressedX;
+        pressedX = Optional.empty();
+        painter.ifPresent(known -> pressed.ifPresent(x -> {
+            long from = known.time(Math.min(x, event.getX()));
+            if (Math.abs(x - event.getX()) < NEAR) {
+                open(from, NEAR);
+            } else {
+                viewModel.choose(new Period(from, known.time(Math.max(x, event.getX())) + 1));
+            }
+        }));
+    }
+
+    private void open(long micros, double nearPixels) {
+        painter.ifPresent(known -> review.stream()
+                .flatMap(read -> read.incidents().stream())
+                .filter(incident -> Math.abs(known.x(incident.startMicros()) - known.x(micros)) <= nearPixels)
+                .min(Comparator.comparingLong(incident -> Math.abs(incident.startMicros() - micros)))
+                .ifPresentOrElse(ways::open, () -> ways.open(micros)));
+    }
+
+    private void onKey(KeyEvent event) {
+        if (review.isEmpty() || event.isShortcutDown()) {
+            return;
+        }
+        Period period = review.get().period();
+        long at = cursor.orElse(Math.min(review.get().nowMicros(), period.toMicros() - 1));
+        long step = period.spanMicros() / CURSOR_STEPS * (event.isShiftDown() ? 8 : 1);
+        switch (event.getCode()) {
+            case LEFT -> point(Optional.of(Math.max(period.fromMicros(), at - step)));
+            case RIGHT -> point(Optional.of(Math.min(period.toMicros() - 1, at + step)));
+            case UP, DOWN -> {
+                range = Math.clamp(range + (event.getCode() == KeyCode.UP ? 1 : -1), 0, SlotSample.RANGES - 1);
+                point(Optional.of(at));
+            }
+            case PLUS, ADD, EQUALS -> viewModel.zoom(0.5, at);
+            case MINUS, SUBTRACT -> viewModel.zoom(2, at);
+            case PAGE_UP -> viewModel.turn(-1, words.zone());
+            case PAGE_DOWN -> viewModel.turn(1, words.zone());
+            case ENTER -> open(at, NEAR);
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+
+    private void point(Optional<Long> micros) {
+        cursor = micros;
+        GraphicsContext graphics = canvas.wiped(1);
+        painter.ifPresent(known -> micros.ifPresent(
+                to -> known.cursor(graphics, pressedX.map(known::time).orElse(to), to)));
+        List<Label> entries = new ArrayList<>();
+        review.filter(known -> shades.isPresent() || !known.chart().lines().isEmpty())
+                .ifPresent(known -> {
+                    entries.add(entry(
+                            micros.map(words::minute)
+                                    .orElse(words.text(shades.isPresent() ? "legend.slots" : "legend.last")),
+                            "history-legend-time"));
+                    shades.ifPresentOrElse(
+                            heat -> nameShades(known, heat, entries),
+                            () -> chart.ifPresent(shown -> nameLines(shown, entries)));
+                });
+        legend.getChildren().setAll(entries);
+        canvas.setAccessibleText(words.text("chart.name") + ": "
+                + entries.stream().map(Label::getText).collect(Collectors.joining(", ")));
+    }
+
+    /** Of many servers, those with the highest peaks: the legend keeps its order while the cursor moves. */
+    private void nameLines(Chart shown, List<Label> entries) {
+        List<Chart.Line> named = shown.lines().size() <= MOST_NAMED
+                ? shown.lines()
+                : shown.lines().stream()
+                        .sorted(Comparator.comparingLong(line -> -line.series().maximum()))
+                        .limit(MOST_NAMED - 1)
+                        .toList();
+        for (Chart.Line line : named) {
+            Optional<Point> point = cursor.isPresent()
+                    ? line.series().at(cursor.get())
+                    : line.series().last();
+            Label entry = entry(
+                    line.name() + " · "
+                            + point.map(known -> words.value(shown.metric(), known.average()))
+                                    .orElse("–"),
+                    "history-legend-entry");
+            entry.setGraphic(swatch(Axes.colour(line), line.isMaster() ? 3 : 1));
+            entries.add(entry);
+        }
+        if (named.size() < shown.lines().size()) {
+            entries.add(entry(words.text("legend.more", shown.lines().size() - named.size()), "history-legend-entry"));
+        }
+    }
+
+    private void nameShades(Review known, SlotShades heat, List<Label> entries) {
+        List<SlotSample> samples = known.slots().orElse(List.of());
+        for (int level = 1; level <= Token.HEAT_COLOURS && !samples.isEmpty(); level++) {
+            if (heat.level(heat.from(level)) == level) {
+                Label entry = entry("≥ " + words.value(Metric.KEYS, heat.from(level)), "history-shade");
+                entry.setGraphic(swatch(Token.heat(level), 12));
+                entries.add(entry);
+            }
+        }
+        cursor.ifPresent(micros -> {
+            String keys = samples.stream()
+                    .filter(sample -> sample.timeMicros() <= micros && micros < sample.timeMicros() + Period.HOUR)
+                    .map(sample -> sample.keys().get(range))
+                    .filter(count -> count != SlotSample.UNKNOWN)
+                    .map(count -> words.value(Metric.KEYS, count))
+                    .findFirst()
+                    .orElse("–");
+            SlotRange slots = SlotSample.range(range);
+            entries.add(entry(words.text("legend.range", slots.first() + "–" + slots.last(), keys), "history-shade"));
+        });
+    }
+
+    private Rectangle swatch(Token colour, double height) {
+        return new Rectangle(12, height, canvas.palette().color(colour));
+    }
+
+    private static Label entry(String text, String style) {
+        Label label = new Label(text);
+        label.setMnemonicParsing(false);
+        label.getStyleClass().add(style);
+        return label;
+    }
+}

@@ -1,0 +1,293 @@
+package org.clusterarium.views.history;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.history.MemoryForecast;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.moment.MomentViewModel;
+
+/**
+ * The period and the figure that the user has chosen, and what the history tells about them. The history is read in the background, one question at a time: a
+ * user who zooms quickly gets the last answer only. Belongs to the window's thread.
+ */
+public final class HistoryViewModel {
+    /** Threads of the platform: SQLite blocks in native code, which would hold up the virtual threads that watch the servers. */
+    public static final Executor BACKGROUND =
+            task -> Thread.ofPlatform().daemon().name("history-reader").start(task);
+
+    /** Shorter waits show no progress, in microseconds of wall time. */
+    static final long PATIENCE_MICROS = 300_000;
+
+    private static final long LEAST_REST_MICROS = 10_000_000;
+    private static final long MOST_REST_MICROS = 5 * Period.MINUTE;
+    /** A period is read again when it has moved by about a pixel. */
+    private static final int PIXELS = 2_000;
+
+    /**
+     * What the user wants to see.
+     *
+     * @param period counts only if there is no span
+     * @param metric empty for the heat map of the slots
+     */
+    record Choice(Optional<Span> span, Period period, Optional<Metric> metric) {}
+
+    private final Executor background;
+    private final Executor windowThread;
+    private final ReadOnlyObjectWrapper<Choice> choice = new ReadOnlyObjectWrapper<>(
+            new Choice(Optional.of(Span.DAY), Span.DAY.before(0), Optional.of(Metric.COMMANDS)));
+    private final ReadOnlyObjectWrapper<Optional<Review>> review = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<MemoryForecast>> forecast =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<String>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyBooleanWrapper slow = new ReadOnlyBooleanWrapper();
+    private final BooleanProperty live = new SimpleBooleanProperty();
+    private final ObjectProperty<Optional<Long>> chosenIncident = new SimpleObjectProperty<>(Optional.empty());
+    private Optional<Deployment> subject = Optional.empty();
+    private Optional<Choice> asked = Optional.empty();
+    private boolean isReading;
+    private boolean isAwaited;
+    private long waitedMicros;
+    private long askedMicros;
+    private long forecastMicros;
+    private int question;
+
+    /** @param background runs what reads the history */
+    public HistoryViewModel(MomentViewModel moment, Executor background, Executor windowThread) {
+        this.background = background;
+        this.windowThread = windowThread;
+        moment.deployment().subscribe(shown -> turnTo(shown.map(Deployment::present)));
+    }
+
+    private void turnTo(Optional<Deployment> other) {
+        if (other.equals(subject)) {
+            return;
+        }
+        subject = other;
+        cancel();
+        asked = Optional.empty();
+        forecastMicros = 0;
+        review.set(Optional.empty());
+        forecast.set(Optional.empty());
+        problem.set(Optional.empty());
+        chosenIncident.set(Optional.empty());
+        if (choice.get().metric().isEmpty() && !topology().has(Capability.SLOTS)) {
+            choose(Optional.of(Metric.KEYS));
+        }
+    }
+
+    ReadOnlyObjectProperty<Choice> choice() {
+        return choice.getReadOnlyProperty();
+    }
+
+    /** The last answer; it stays while the next one is read, and if that fails. */
+    public ReadOnlyObjectProperty<Optional<Review>> review() {
+        return review.getReadOnlyProperty();
+    }
+
+    ReadOnlyObjectProperty<Optional<MemoryForecast>> forecast() {
+        return forecast.getReadOnlyProperty();
+    }
+
+    /** Why the history could not be read the last time. */
+    ReadOnlyObjectProperty<Optional<String>> problem() {
+        return problem.getReadOnlyProperty();
+    }
+
+    /** Whether the user has been waiting for an answer for a noticeable time. */
+    ReadOnlyBooleanProperty slow() {
+        return slow.getReadOnlyProperty();
+    }
+
+    /** Whether the charts of the last minute are shown instead. */
+    BooleanProperty live() {
+        return live;
+    }
+
+    /** The start of the incident that is selected. */
+    public ObjectProperty<Optional<Long>> chosenIncident() {
+        return chosenIncident;
+    }
+
+    /** The newest state of the deployment. */
+    DeploymentSnapshot present() {
+        return subject.map(one -> one.timeline().snapshotAt(one.nowMicros())).orElse(DeploymentSnapshot.EMPTY);
+    }
+
+    private ClusterTopology topology() {
+        return present().topology();
+    }
+
+    long nowMicros() {
+        return subject.map(Deployment::nowMicros).orElse(0L);
+    }
+
+    /** The period that is chosen. */
+    public Period period() {
+        return choice.get()
+                .span()
+                .map(span -> span.before(nowMicros()))
+                .orElse(choice.get().period());
+    }
+
+    public void choose(Span span) {
+        live.set(false);
+        choice.set(new Choice(
+                Optional.of(span), choice.get().period(), choice.get().metric()));
+    }
+
+    /** Any period; it is moved into the last year if necessary. */
+    void choose(Period period) {
+        show(period.zoomed(1, period.at(0.5)).inYearBefore(nowMicros()));
+    }
+
+    /** From midnight to midnight, also if the day is not over. */
+    void choose(LocalDate day, ZoneId zone) {
+        show(new Period(
+                Times.micros(day.atStartOfDay(zone)),
+                Times.micros(day.plusDays(1).atStartOfDay(zone))));
+    }
+
+    /** @param metric empty for the heat map of the slots */
+    void choose(Optional<Metric> metric) {
+        choice.set(new Choice(choice.get().span(), choice.get().period(), metric));
+    }
+
+    private void show(Period period) {
+        live.set(false);
+        choice.set(new Choice(Optional.empty(), period, choice.get().metric()));
+    }
+
+    /** The shortest span that has an incident, which is then selected. */
+    public void showIncident(long startMicros) {
+        choose(Stream.of(Span.DAY, Span.WEEK, Span.MONTH)
+                .filter(span -> span.before(nowMicros()).fromMicros() <= startMicros)
+                .findFirst()
+                .orElse(Span.YEAR));
+        chosenIncident.set(Optional.of(startMicros));
+    }
+
+    /** @param factor above 1 shows more time */
+    void zoom(double factor, long aroundMicros) {
+        choose(period().zoomed(factor, aroundMicros));
+    }
+
+    /** The period before (-1) or after (1) this one; a day is followed by a day. */
+    void turn(int direction, ZoneId zone) {
+        Optional<LocalDate> next = Times.wholeDay(period(), zone).map(day -> day.plusDays(direction));
+        if (next.isEmpty()) {
+            choose(period().shifted(direction * period().spanMicros()));
+        } else if (hasDay(next.get(), zone)) {
+            choose(next.get(), zone);
+        }
+    }
+
+    /** Whether the history can have anything of this day. */
+    boolean hasDay(LocalDate day, ZoneId zone) {
+        return !day.isAfter(Times.at(nowMicros(), zone).toLocalDate())
+                && !day.isBefore(Times.at(nowMicros() - Period.YEAR, zone).toLocalDate());
+    }
+
+    /** Reads again with the next frame. */
+    void retry() {
+        asked = Optional.empty();
+    }
+
+    /** Stops waiting. The next choice, or {@link #retry}, asks again. */
+    void cancel() {
+        question++;
+        isReading = false;
+        askedMicros = Long.MAX_VALUE;
+        slow.set(false);
+    }
+
+    /** Called once per frame while the page is shown, with the wall time since the last call. */
+    public void pulse(long elapsedWallMicros) {
+        boolean isNew = !asked.equals(Optional.of(choice.get()));
+        if (isReading) {
+            waitedMicros += elapsedWallMicros;
+            slow.set((isAwaited || isNew) && waitedMicros >= PATIENCE_MICROS);
+        } else if (!live.get() && (isNew || isStale())) {
+            isAwaited = isNew;
+            subject.ifPresent(one -> one.history().ifPresent(history -> ask(history, one.name())));
+        }
+    }
+
+    private boolean isStale() {
+        long rest = Math.clamp(period().spanMicros() / PIXELS, LEAST_REST_MICROS, MOST_REST_MICROS);
+        return nowMicros() - rest >= askedMicros
+                && (period().toMicros() > askedMicros || problem.get().isPresent());
+    }
+
+    private void ask(History history, String name) {
+        Choice wanted = choice.get();
+        Period period = period();
+        ClusterTopology topology = topology();
+        long now = nowMicros();
+        int mine = ++question;
+        asked = Optional.of(wanted);
+        askedMicros = now;
+        isReading = true;
+        waitedMicros = 0;
+        boolean isForecastDue =
+                now - forecastMicros >= MOST_REST_MICROS && !topology.nodes().isEmpty();
+        background.execute(() -> {
+            try {
+                Review read = new Review(
+                        wanted.span(),
+                        Chart.read(history, name, wanted.metric().orElse(Metric.KEYS), period, topology),
+                        history.incidents(name, period.fromMicros(), period.toMicros()),
+                        wanted.metric().isPresent()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        history.slots(name, period.fromMicros() - Period.HOUR + 1, period.toMicros())),
+                        now);
+                tell(mine, () -> {
+                    isAwaited = false;
+                    problem.set(Optional.empty());
+                    review.set(Optional.of(read));
+                });
+                if (isForecastDue) {
+                    MemoryForecast made = MemoryForecast.read(history, name, topology, now);
+                    tell(mine, () -> {
+                        forecastMicros = now;
+                        forecast.set(Optional.of(made));
+                    });
+                }
+            } catch (IOException | RuntimeException failure) {
+                tell(mine, () -> problem.set(Optional.of(Failures.message(failure))));
+            }
+            tell(mine, () -> {
+                isReading = false;
+                slow.set(false);
+            });
+        });
+    }
+
+    private void tell(int asker, Runnable news) {
+        windowThread.execute(() -> {
+            if (asker == question) {
+                news.run();
+            }
+        });
+    }
+}

@@ -1,0 +1,267 @@
+package org.clusterarium.views.history;
+
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.clusterarium.model.history.MemoryForecast;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.words.IncidentWords;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
+
+/** The history in words, for the page and for reports. */
+public final class HistoryWords {
+    /** A shorter gap in the figures is not worth a sentence. */
+    private static final double MOSTLY = 0.97;
+
+    private static final int MOST_SENTENCES = 12;
+
+    private final Messages texts;
+    private final Quantities quantities;
+    private final HealthWords health;
+    private final IncidentWords incidents;
+    private final ZoneId zone;
+    private final Map<String, DateTimeFormatter> formats = new HashMap<>();
+
+    /** @param zone in which times are told */
+    public HistoryWords(Locale language, ZoneId zone) {
+        texts = Messages.of(HistoryWords.class, "History", language);
+        quantities = new Quantities(language);
+        health = new HealthWords(language, zone);
+        incidents = new IncidentWords(language, zone);
+        this.zone = zone;
+    }
+
+    /** A text of the bundle {@code History}. */
+    public String text(String key, Object... arguments) {
+        return texts.get(key, arguments);
+    }
+
+    ZoneId zone() {
+        return zone;
+    }
+
+    /** What happened in the period, in one sentence. */
+    public String answer(Review review) {
+        String when = when(review);
+        return review.worst()
+                .map(worst -> text(
+                        review.incidents().size() == 1 ? "answer.one" : "answer.many",
+                        when,
+                        headline(review, worst),
+                        review.incidents().size()))
+                .orElseGet(() -> text(
+                        review.chart().lines().isEmpty()
+                                ? "answer.nothing"
+                                : hasGaps(review) ? "answer.noneSeen" : "answer.none",
+                        when));
+    }
+
+    /** Whether incidents are over, and how much of the period is unknown. */
+    public String detail(Review review) {
+        List<String> sentences = new ArrayList<>();
+        review.incidents().stream()
+                .findFirst()
+                .ifPresent(newest -> sentences.add(text(
+                        (review.incidents().size() == 1 ? "detail.one." : "detail.last.") + outcome(newest),
+                        moment(newest.endMicros().orElse(0), review))));
+        if (review.chart().lines().isEmpty() && review.incidents().isEmpty()) {
+            sentences.add(text("detail.nothing"));
+        } else if (!review.chart().lines().isEmpty() && hasGaps(review)) {
+            sentences.add(
+                    text("detail.gaps", duration(review.chart().recordedMicros()), duration(passedMicros(review))));
+        }
+        return String.join(text("space"), sentences);
+    }
+
+    private static long passedMicros(Review review) {
+        return Math.min(review.nowMicros(), review.period().toMicros())
+                - review.period().fromMicros();
+    }
+
+    private static boolean hasGaps(Review review) {
+        return review.chart().recordedMicros() + 2 * Period.MINUTE < MOSTLY * passedMicros(review);
+    }
+
+    private String when(Review review) {
+        Period period = review.period();
+        return review.span()
+                .map(span -> text("when." + span))
+                .or(() -> Times.wholeDay(period, zone).map(day -> text("when.day", format("day", period.fromMicros()))))
+                .orElseGet(() -> text("when.period", minute(period.fromMicros()), minute(period.toMicros())));
+    }
+
+    private String headline(Review review, Incident incident) {
+        String when = moment(incident.startMicros(), review);
+        if (incident.refusalMicros().isPresent()) {
+            return text(
+                    "headline.refused", when, duration(incident.refusalMicros().getAsLong()));
+        }
+        if (Review.isRefusing(incident)) {
+            return text(incident.endMicros().isEmpty() ? "headline.refusing" : "headline.stopped", when);
+        }
+        if (incident.facts().stream().anyMatch(IncidentFact.MasterFailed.class::isInstance)) {
+            return text("headline.master", when);
+        }
+        return incident.facts().stream().anyMatch(IncidentFact.ReplicaFailed.class::isInstance)
+                ? text("headline.replica", when)
+                : text("headline.state", when, health.name(incident.worst()));
+    }
+
+    /** "at 01:54", with the day unless it is clear. */
+    private String moment(long micros, Review review) {
+        LocalDate clear = Times.wholeDay(review.period(), zone)
+                .orElse(Times.at(review.nowMicros(), zone).toLocalDate());
+        return Times.at(micros, zone).toLocalDate().equals(clear)
+                ? text("moment.today", format("clock", micros))
+                : text("moment.day", format("clock", micros), format("day", micros));
+    }
+
+    /** When it began, how bad it was, and how long it took. */
+    public String title(Incident incident) {
+        return text(
+                "incident.title",
+                second(incident.startMicros()),
+                health.name(incident.worst()),
+                text(
+                        "incident." + outcome(incident),
+                        duration(incident.endMicros().orElse(0) - incident.startMicros())));
+    }
+
+    private static String outcome(Incident incident) {
+        return incident.isResolved() ? "over" : incident.endMicros().isEmpty() ? "lasts" : "unknown";
+    }
+
+    /** @param time empty if the text has none of its own */
+    record Step(String time, String text) {}
+
+    /** What happened in it: step by step, or in brief. */
+    List<Step> story(Incident incident, boolean isWhole) {
+        List<IncidentWords.Line> lines = incidents.lines(incident);
+        if (!isWhole) {
+            return List.of(new Step("", incidents.summary(incident)));
+        }
+        Stream<Step> rest = lines.size() > MOST_SENTENCES
+                ? Stream.of(new Step("", text("incident.more", lines.size() - MOST_SENTENCES)))
+                : Stream.empty();
+        return Stream.concat(
+                        lines.stream()
+                                .limit(MOST_SENTENCES)
+                                .map(line -> new Step(incidents.time(line.timeMicros()), line.text())),
+                        rest)
+                .toList();
+    }
+
+    /** A sentence, and then how it is known. */
+    public List<String> forecast(MemoryForecast forecast, ClusterTopology topology, long nowMicros) {
+        Function<NodeId, String> name = id ->
+                topology.node(id).map(node -> node.address().hostAndPort()).orElse(id.shortForm());
+        return switch (forecast) {
+            case MemoryForecast.TooEarly early ->
+                List.of(text("forecast.early"), text("forecast.early.why", MemoryForecast.LEAST_DAYS, early.days()));
+            case MemoryForecast.Steady steady ->
+                List.of(text("forecast.steady"), text("forecast.steady.why", steady.days()));
+            case MemoryForecast.Full full ->
+                List.of(
+                        text("forecast.full", name.apply(full.master()), quantities.bytes(full.limitBytes())),
+                        text("forecast.full.why"));
+            case MemoryForecast.Unlimited free ->
+                List.of(
+                        text("forecast.unlimited", name.apply(free.master()), quantities.bytes(free.bytesPerDay())),
+                        text("forecast.unlimited.why", free.days()));
+            case MemoryForecast.Filling filling -> filling(filling, name.apply(filling.master()), nowMicros);
+        };
+    }
+
+    private List<String> filling(MemoryForecast.Filling filling, String name, long nowMicros) {
+        int horizon = filling.horizonDays();
+        MemoryForecast.DaysLeft left = filling.left();
+        String growth = text(
+                "forecast.growth",
+                name,
+                quantities.bytes(filling.bytesPerDay()),
+                quantities.bytes(filling.limitBytes()),
+                filling.days());
+        if (left.likely() > horizon) {
+            return List.of(text("forecast.far", horizon), growth);
+        }
+        List<String> why = new ArrayList<>(List.of(growth));
+        if (Math.round(left.earliest()) < Math.round(left.latest())) {
+            why.add(text(
+                    left.latest() > horizon ? "forecast.range.open" : "forecast.range",
+                    Math.round(left.earliest()),
+                    Math.round(left.latest())));
+        }
+        filling.withAnotherMaster()
+                .ifPresent(more -> why.add(
+                        more.likely() > horizon
+                                ? text("forecast.another.far", horizon)
+                                : text("forecast.another", Math.round(more.likely()))));
+        String day = format("day", nowMicros + Math.round(left.likely() * Period.DAY));
+        return List.of(
+                left.likely() < 1.5
+                        ? text("forecast.soon", name)
+                        : text("forecast.filling", name, Math.round(left.likely()), day),
+                String.join(text("space"), why));
+    }
+
+    /** The name of a figure. */
+    public String name(Metric metric) {
+        return text("metric." + metric);
+    }
+
+    /** A figure with its unit; the name of the figure says whether it is per second. */
+    public String value(Metric metric, long value) {
+        return switch (metric.unit()) {
+            case COUNT, PER_SECOND -> quantities.count(value);
+            case BYTES, BYTES_PER_SECOND -> quantities.bytes(value);
+            case SECONDS -> quantities.count(value) + " s";
+            case MICROS_PER_SECOND -> quantities.rate(value / 10_000.0) + " %";
+        };
+    }
+
+    /** Day and time to the minute. */
+    public String minute(long micros) {
+        return format("minute", micros);
+    }
+
+    /** Day and time to the second. */
+    public String second(long micros) {
+        return format("second", micros);
+    }
+
+    /** With the year and the time zone. */
+    public String exact(long micros) {
+        return format("exact", micros);
+    }
+
+    String tick(long micros, boolean isMonth) {
+        boolean isMidnight = Times.at(micros, zone).toLocalTime().equals(LocalTime.MIDNIGHT);
+        return format(isMonth ? "month" : isMidnight ? "day" : "clock", micros);
+    }
+
+    private String duration(long micros) {
+        return micros >= 3 * Period.DAY
+                ? text("days", Math.round((double) micros / Period.DAY))
+                : quantities.duration(micros / 1_000);
+    }
+
+    private String format(String name, long micros) {
+        return formats.computeIfAbsent(name, key -> DateTimeFormatter.ofPattern(text("format." + key), texts.locale()))
+                .format(Times.at(micros, zone));
+    }
+}

@@ -1,0 +1,25 @@
+package org.clusterarium.views.history;
+
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import javafx.scene.control.TextField;
+import org.clusterarium.views.control.Hint;
+
+/** A field in which the user types any moment of the last year, to see it in the timeline. */
+public final class MomentField extends TextField {
+    /**
+     * @param open gets the moment in microseconds of Unix time
+     * @param complain gets a sentence if the text is no time
+     */
+    public MomentField(HistoryWords words, LongSupplier nowMicros, LongConsumer open, Consumer<String> complain) {
+        setId("timeline-go-to");
+        getStyleClass().add("compact");
+        setPrefColumnCount(11);
+        setPromptText(words.text("goTo"));
+        setAccessibleText(words.text("goTo"));
+        Hint.explain(this, words.text("goTo.help"));
+        setOnAction(event -> Times.parse(getText(), nowMicros.getAsLong(), words.zone())
+                .ifPresentOrElse(open::accept, () -> complain.accept(words.text("goTo.help"))));
+    }
+}

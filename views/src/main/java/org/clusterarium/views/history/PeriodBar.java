@@ -1,0 +1,132 @@
+package org.clusterarium.views.history;
+
+import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.DateCell;
+import javafx.scene.control.DatePicker;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.util.StringConverter;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.views.control.Hint;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** Chooses the period: the last minute, a span that ends now, or any day; earlier, later, closer and wider. */
+final class PeriodBar extends FlowPane {
+    private final HistoryViewModel viewModel;
+    private final HistoryWords words;
+    private final ToggleButton live;
+    private final Map<Span, ToggleButton> spans = new EnumMap<>(Span.class);
+    private final DatePicker day = new DatePicker();
+    private boolean isShowing;
+
+    PeriodBar(HistoryViewModel viewModel, HistoryWords words) {
+        this.viewModel = viewModel;
+        this.words = words;
+        getStyleClass().add("history-periods");
+        live = toggle("LIVE", () -> viewModel.live().set(true));
+        HBox presets = new HBox(live);
+        presets.getStyleClass().add("arrangements");
+        for (Span span : Span.values()) {
+            spans.put(span, toggle(span.name(), () -> viewModel.choose(span)));
+        }
+        presets.getChildren().addAll(spans.values());
+        day.setId("history-day");
+        day.setPromptText(words.text("day"));
+        day.setAccessibleText(words.text("day"));
+        day.setConverter(new DayText());
+        day.setDayCellFactory(picker -> new Day());
+        day.valueProperty().subscribe((before, chosen) -> {
+            if (!isShowing && chosen != null && viewModel.hasDay(chosen, words.zone())) {
+                viewModel.choose(chosen, words.zone());
+            }
+        });
+        getChildren()
+                .setAll(
+                        presets,
+                        new HBox(
+                                button("earlier", "mdi2c-chevron-left", () -> viewModel.turn(-1, words.zone())),
+                                day,
+                                button("later", "mdi2c-chevron-right", () -> viewModel.turn(1, words.zone()))),
+                        new HBox(
+                                button("wider", "mdi2m-magnify-minus-outline", () -> zoom(2)),
+                                button("closer", "mdi2m-magnify-plus-outline", () -> zoom(0.5))));
+    }
+
+    /** Marks what is chosen. */
+    void show() {
+        boolean isLive = viewModel.live().get();
+        live.setSelected(isLive);
+        spans.forEach((span, button) ->
+                button.setSelected(!isLive && viewModel.choice().get().span().equals(Optional.of(span))));
+        isShowing = true;
+        day.setValue(Times.wholeDay(viewModel.period(), words.zone())
+                .filter(any -> !isLive)
+                .orElse(null));
+        isShowing = false;
+    }
+
+    /** Towards the selected incident, if the period has it. A period that ends now keeps its end. */
+    private void zoom(double factor) {
+        Period period = viewModel.period();
+        viewModel.zoom(
+                factor,
+                viewModel
+                        .chosenIncident()
+                        .get()
+                        .filter(period::contains)
+                        .orElse(period.at(period.toMicros() + Period.MINUTE > viewModel.nowMicros() ? 1 : 0.5)));
+    }
+
+    private ToggleButton toggle(String key, Runnable action) {
+        ToggleButton button = new ToggleButton(words.text("span." + key));
+        button.setId("history-" + key.toLowerCase(Locale.ROOT) + "-span");
+        button.setMinWidth(USE_PREF_SIZE);
+        button.setOnAction(event -> {
+            action.run();
+            show();
+        });
+        return button;
+    }
+
+    private Button button(String key, String icon, Runnable action) {
+        Button button = new Button("", new FontIcon(icon));
+        button.setId("history-" + key);
+        button.getStyleClass().addAll("flat", "icon-button");
+        button.setMaxHeight(Double.MAX_VALUE);
+        button.setAccessibleText(words.text(key));
+        Hint.explain(button, words.text(key));
+        button.setOnAction(event -> action.run());
+        return button;
+    }
+
+    /** ISO 8601 in every language; what cannot be read leaves the day as it is. */
+    private final class DayText extends StringConverter<LocalDate> {
+        @Override
+        public String toString(@Nullable LocalDate chosen) {
+            return chosen == null ? "" : chosen.toString();
+        }
+
+        @Override
+        public @Nullable LocalDate fromString(String text) {
+            return Times.parse(text + " 12:00", 0, words.zone())
+                    .filter(any -> !text.isBlank())
+                    .map(noon -> Times.at(noon, words.zone()).toLocalDate())
+                    .orElse(day.getValue());
+        }
+    }
+
+    private final class Day extends DateCell {
+        @Override
+        public void updateItem(@Nullable LocalDate shown, boolean isEmpty) {
+            super.updateItem(shown, isEmpty);
+            setDisable(shown == null || !viewModel.hasDay(shown, words.zone()));
+        }
+    }
+}

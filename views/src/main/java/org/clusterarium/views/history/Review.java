@@ -1,0 +1,54 @@
+package org.clusterarium.views.history;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.history.SlotSample;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+
+/**
+ * What the history tells about a period.
+ *
+ * @param span by which the period was chosen; empty for any other period
+ * @param incidents the newest first
+ * @param slots empty unless the heat map was asked for
+ * @param nowMicros when it was read
+ */
+public record Review(
+        Optional<Span> span, Chart chart, List<Incident> incidents, Optional<List<SlotSample>> slots, long nowMicros) {
+    public Review {
+        incidents = List.copyOf(incidents);
+    }
+
+    public Period period() {
+        return chart.period();
+    }
+
+    /** The incident with the worst state; among equals, the one that refused writes longest, then the newest. */
+    public Optional<Incident> worst() {
+        return incidents.stream()
+                .min(Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident)));
+    }
+
+    /** The incident that began then, if the period has it; otherwise the worst. */
+    public Optional<Incident> chosenOrWorst(Optional<Long> startMicros) {
+        return incidents.stream()
+                .filter(one -> startMicros.equals(Optional.of(one.startMicros())))
+                .findFirst()
+                .or(this::worst);
+    }
+
+    /** Whether clients could not write, and the end of that was not seen. */
+    static boolean isRefusing(Incident incident) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.WritesRefused || fact instanceof IncidentFact.ClusterDown)
+                .anyMatch(fact -> ((IncidentFact.Lasting) fact).untilMicros().isEmpty());
+    }
+
+    private static long refusedMicros(Incident incident) {
+        return isRefusing(incident) ? Long.MAX_VALUE : incident.refusalMicros().orElse(0);
+    }
+}

@@ -1,0 +1,22 @@
+package org.clusterarium.views.history;
+
+import org.clusterarium.model.history.Period;
+
+/** The periods that one click chooses. They end now, and move on with the clock. */
+public enum Span {
+    HOUR(Period.HOUR),
+    DAY(Period.DAY),
+    WEEK(7 * Period.DAY),
+    MONTH(30 * Period.DAY),
+    YEAR(365 * Period.DAY);
+
+    private final long micros;
+
+    Span(long micros) {
+        this.micros = micros;
+    }
+
+    Period before(long nowMicros) {
+        return Period.before(nowMicros, micros);
+    }
+}

@@ -1,0 +1,28 @@
+package org.clusterarium.views.report;
+
+import java.util.List;
+
+/** A part of a report. All texts are plain and may come from servers: each {@link ReportFormat} escapes them. */
+sealed interface Block {
+    /** @param level 1 for the title, down to 3 */
+    record Heading(int level, String text) implements Block {}
+
+    /** The sentence that a reader sees first. */
+    record Answer(String text) implements Block {}
+
+    record Paragraph(String text) implements Block {}
+
+    /** @param rows each as long as the head */
+    record Grid(List<String> head, List<List<String>> rows) implements Block {}
+
+    /**
+     * A chart.
+     *
+     * @param svg made by {@link SvgChart}
+     * @param figures the same in numbers, for formats without pictures
+     */
+    record Figure(String svg, Grid figures) implements Block {}
+
+    /** @param html a whole page of this program, which runs by itself */
+    record Page(String title, String html) implements Block {}
+}

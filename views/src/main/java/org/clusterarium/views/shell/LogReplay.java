@@ -1,0 +1,122 @@
+package org.clusterarium.views.shell;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.serverlog.LogGap;
+import org.clusterarium.model.serverlog.LogReport;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.RecordedDeployment;
+import org.clusterarium.views.words.LogGapWords;
+import org.clusterarium.views.words.Messages;
+
+/** Replays the last failover that server logs tell, says what they do not tell, and offers to simulate it with other settings. */
+public final class LogReplay {
+    private static final long LEAD_MICROS = 2_000_000;
+    private static final long LEAST_SHOWN_MICROS = 30_000_000;
+    private static final int MOST_COMPLAINTS = 2;
+
+    private final WindowViewModel window;
+    private final LogReport report;
+    private final RecordedDeployment recording;
+
+    public LogReplay(WindowViewModel window, LogReport report) {
+        this.window = window;
+        this.report = report;
+        recording = new RecordedDeployment(report.recording());
+    }
+
+    /**
+     * On the window's thread.
+     *
+     * @param complaints about files that could not be read, in sentences
+     */
+    public void show(List<String> complaints) {
+        Locale language = window.language().get();
+        Messages texts = Messages.of(WindowView.class, "Shell", language);
+        Optional<Long> start = FailoverStory.latest(recording.timeline(), recording.nowMicros())
+                .map(FailoverStory::startMicros);
+        window.watch(recording);
+        window.showTab("state");
+        start.ifPresent(micros -> {
+            window.timeline().showAround(micros - LEAD_MICROS, LEAST_SHOWN_MICROS);
+            window.moment().play(1);
+        });
+        List<String> sentences = new ArrayList<>(List.of(texts.get(
+                start.isPresent() ? "logs.failover" : "logs.calm",
+                report.servers().size())));
+        report.gaps().stream()
+                .map(new LogGapWords(language, ZoneId.systemDefault())::of)
+                .forEach(sentences::add);
+        complaints.stream().limit(MOST_COMPLAINTS).forEach(sentences::add);
+        window.tell(new Notice(
+                complaints.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
+                String.join("\n", sentences),
+                start.filter(micros -> canSimulate() && !failed(micros).isEmpty())
+                        .map(micros -> new Notice.Step(texts.get("logs.simulate"), () -> simulate(micros)))));
+    }
+
+    /** Without their slots, the masters of a cluster would have nothing to fail over. */
+    private boolean canSimulate() {
+        return window.simulations().get().isPresent() && !report.gaps().contains(new LogGap.NoSlots());
+    }
+
+    private Set<NodeId> failed(long startMicros) {
+        Set<NodeId> failed = new TreeSet<>();
+        for (TraceEvent event : recording.timeline().events(startMicros, Long.MAX_VALUE)) {
+            switch (event) {
+                case TraceEvent.Failed down when down.failed() -> failed.add(down.subject());
+                case TraceEvent.Answering down when !down.answers() -> failed.add(down.node());
+                default -> {}
+            }
+        }
+        failed.retainAll(recording
+                .timeline()
+                .snapshotAt(startMicros - 1)
+                .topology()
+                .byId()
+                .keySet());
+        return failed;
+    }
+
+    /** Asks <i>What if</i> about the cluster as it was just before, and the servers that then failed. */
+    private void simulate(long startMicros) {
+        window.watch(recording);
+        window.moment().seek(startMicros - 1);
+        window.showTab("whatif");
+        SimulatingViewModel.WhatIf whatIf =
+                window.simulating().whatIf(window.language().get());
+        whatIf.losses().clear();
+        failed(startMicros).forEach(whatIf.losses()::toggleNode);
+        Optional<Integer> estimate = timeoutMillis(startMicros);
+        estimate.ifPresent(whatIf.durations().timeoutMillis()::set);
+        whatIf.durations().compare();
+        window.tell(new Notice(
+                Notice.Severity.INFO,
+                Messages.of(WindowView.class, "Shell", window.language().get())
+                        .get(
+                                estimate.isPresent() ? "logs.estimated" : "logs.assumed",
+                                whatIf.durations().timeoutMillis().get())));
+    }
+
+    /**
+     * No server is given up sooner than a timeout after its death, so the whole seconds in between are an estimate. Empty if the logs have no earlier sign, as
+     * of a server that hangs.
+     */
+    private Optional<Integer> timeoutMillis(long startMicros) {
+        return recording.timeline().events(startMicros, Long.MAX_VALUE).stream()
+                .filter(event -> event instanceof TraceEvent.Failed down && down.failed()
+                        || event instanceof TraceEvent.SentinelSaid said
+                                && said.event().equals("+odown"))
+                .findFirst()
+                .map(verdict -> (int) TimeUnit.MICROSECONDS.toSeconds(verdict.timeMicros() - startMicros) * 1_000)
+                .filter(millis -> millis > 0);
+    }
+}

@@ -1,0 +1,159 @@
+package org.clusterarium.views.shell;
+
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.history.PastReader;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.PastDeployment;
+import org.clusterarium.views.history.HistoryView;
+import org.clusterarium.views.history.HistoryViewModel;
+import org.clusterarium.views.history.HistoryWords;
+import org.clusterarium.views.history.MomentField;
+import org.clusterarium.views.moment.MomentViewModel;
+
+/**
+ * Shows any moment of the history in the timeline. What the session still has in memory is shown from there, with all details. Anything older is read from the
+ * history and replayed like a recording.
+ */
+final class TimeTravel implements HistoryView.Ways {
+    private static final long AROUND_MICROS = 5 * Period.MINUTE;
+    /** So much the timeline shows at first. */
+    private static final long SHOWN_MICROS = Period.MINUTE;
+    /** The first sign of an incident is stored no later than this after its start. */
+    private static final long FIRST_SIGN_MICROS = 30_000_000;
+
+    private final WindowViewModel window;
+    private final MomentViewModel moment;
+    private int trip;
+
+    /** What is read in the background; it returns what the window does with it. */
+    private interface Reading {
+        Runnable read(History history) throws IOException;
+    }
+
+    TimeTravel(WindowViewModel window) {
+        this.window = window;
+        moment = window.moment();
+    }
+
+    /** The field of the timeline in which the user types a moment. */
+    MomentField field() {
+        MomentField field = new MomentField(
+                words(), () -> present().map(Deployment::nowMicros).orElse(0L), this::open, this::tell);
+        field.visibleProperty()
+                .bind(moment.deployment()
+                        .map(shown -> shown.flatMap(Deployment::history).isPresent()));
+        field.managedProperty().bind(field.visibleProperty());
+        return field;
+    }
+
+    @Override
+    public void open(Incident incident) {
+        long start = incident.startMicros();
+        go(start, Math.min(incident.endMicros().orElse(Long.MAX_VALUE), start + Period.HOUR), FIRST_SIGN_MICROS);
+    }
+
+    @Override
+    public void open(long micros) {
+        go(micros, micros, 0);
+    }
+
+    @Override
+    public void saveReport(boolean asMarkdown) {
+        window.files(asMarkdown ? FileAction.SAVE_MARKDOWN : FileAction.SAVE_REPORT)
+                .get()
+                .ifPresent(Runnable::run);
+    }
+
+    /** Goes to the change of the topology before (-1) or after (1) all that the timeline has. */
+    void beyond(int direction) {
+        present().ifPresent(present -> {
+            Timeline shown = moment.timeline().orElseThrow();
+            long now = present.nowMicros();
+            if (direction > 0 && !moment.isPast()) {
+                return;
+            }
+            Period rest = direction < 0
+                    ? Period.before(shown.startMicros(), Period.YEAR)
+                    : new Period(shown.endMicros() + 1, now + Period.MINUTE);
+            read(present, history -> {
+                List<Long> changes = history.changes(present.name(), rest.fromMicros(), rest.toMicros());
+                return changes.isEmpty()
+                        ? () -> tell(words().text("travel.none"))
+                        : () -> open(direction < 0 ? changes.getLast() : changes.getFirst());
+            });
+        });
+    }
+
+    /** @param slackMicros if something happens so soon after the moment, that is shown */
+    private void go(long micros, long untilMicros, long slackMicros) {
+        present().ifPresent(present -> {
+            long now = present.nowMicros();
+            if (micros >= present.timeline().startMicros() && present.timeline().startMicros() > 0 || micros >= now) {
+                trip++;
+                arrive(present, micros, slackMicros);
+                return;
+            }
+            Period around = new Period(micros - AROUND_MICROS, Math.min(now, untilMicros + AROUND_MICROS));
+            read(
+                    present,
+                    history -> PastReader.read(history, present.name(), around, micros)
+                            .map(recording -> new PastDeployment(present, recording))
+                            .<Runnable>map(past -> () -> arrive(past, micros, slackMicros))
+                            .orElse(() -> tell(words().text("travel.unknown", words().minute(micros)))));
+        });
+    }
+
+    private void arrive(Deployment shown, long micros, long slackMicros) {
+        moment.deployment().set(Optional.of(shown));
+        window.timeline()
+                .showAround(
+                        shown.timeline().events(micros, micros + slackMicros).stream()
+                                .findFirst()
+                                .map(TraceEvent::timeMicros)
+                                .orElse(micros),
+                        SHOWN_MICROS);
+        window.showTab("state");
+    }
+
+    private void read(Deployment present, Reading reading) {
+        int mine = ++trip;
+        present.history()
+                .ifPresent(history -> HistoryViewModel.BACKGROUND.execute(() -> {
+                    Runnable next = outcome(reading, history);
+                    window.onWindowThread(() -> {
+                        if (mine == trip && present().equals(Optional.of(present))) {
+                            next.run();
+                        }
+                    });
+                }));
+    }
+
+    private Runnable outcome(Reading reading, History history) {
+        try {
+            return reading.read(history);
+        } catch (IOException | RuntimeException failure) {
+            return () -> tell(words().text("travel.failed", Failures.message(failure)));
+        }
+    }
+
+    private Optional<Deployment> present() {
+        return moment.deployment().get().map(Deployment::present);
+    }
+
+    private HistoryWords words() {
+        return new HistoryWords(window.language().get(), ZoneId.systemDefault());
+    }
+
+    private void tell(String text) {
+        window.tell(new Notice(Notice.Severity.WARNING, text));
+    }
+}
