@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * looks. Blocks.
  *
  * @param cutOff that answer, and follow one of the servers that were found
- * @param silent that do not answer
+ * @param silent that do not answer, or were gone for too long to be given the password
  */
 record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
     static AbsentReplicas of(ClusterJob.Look look, KnownServers known) {
@@ -41,6 +41,7 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
                     found, absent.silent.stream().map(NodeAddress::hostAndPort).toList());
             absent.silent.removeIf(server -> replaced.contains(server.hostAndPort()));
         }
+        absent.cutOff.forEach(server -> found.add(server.hostAndPort()));
         known.note(found);
         return absent;
     }
@@ -51,6 +52,15 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),
                 Integer.parseInt(server.substring(colon + 1)),
                 0);
+        boolean hasPassword = look.secrets()
+                .secretFor(address)
+                .filter(login -> login.password().length > 0)
+                .isPresent();
+        if (hasPassword && !known.wasJustSeen(server)) {
+            // a stranger at its address would get the password
+            silent.add(address);
+            return;
+        }
         NodeReply reply = look.gateway().watcher().ask(address, NodeCommand.of("INFO", "replication"));
         if (reply instanceof NodeReply.Unreachable) {
             silent.add(address);

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class KnownServers {
     /** A server that was shut down on purpose is not missed for longer. */
     private static final Duration KEPT = Duration.ofDays(1);
+
+    /** After a longer time without a look, another server may have the address. */
+    private static final Duration VOUCHED = Duration.ofMinutes(10);
 
     private static final Pattern SERVER = Pattern.compile("(\\S+)@([0-9]{1,12})");
 
@@ -44,6 +48,14 @@ public final class KnownServers {
                 .filter(server -> !seen.contains(server))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether the server was there at the last look at its group, and that was minutes ago: only then it is likely to have its address still. */
+    public boolean wasJustSeen(String server) {
+        long oldest = clock.instant().minus(VOUCHED).getEpochSecond();
+        return read().stream()
+                .anyMatch(group -> group.getOrDefault(server, 0L) >= oldest
+                        && Collections.max(group.values()).equals(group.get(server)));
     }
 
     /**
@@ -82,6 +94,8 @@ public final class KnownServers {
                 others.add(known);
             }
         }
+        // those that are missing count as seen earlier, also within one second
+        group.replaceAll((server, time) -> Math.min(time, now - 1));
         seen.forEach(server -> group.put(server, now));
         others.add(group);
         write(others);

@@ -27,7 +27,7 @@ public final class BusyClient implements AutoCloseable {
 
     private void send(String command) throws IOException {
         socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
-        if (socket.getInputStream().read(new byte[64]) < 0) {
+        if (socket.getInputStream().read(new byte[65_536]) < 0) {
             throw new IOException("disconnected");
         }
     }

@@ -113,8 +113,7 @@ public record RestartCheck(List<Noted> notes, String version) {
     }
 
     private static boolean savesData(Map<String, String> settings) {
-        // what an append-only file brings back is not counted as loaded
-        return !settings.getOrDefault("save", "").isEmpty() && "no".equals(settings.get("appendonly"));
+        return !settings.getOrDefault("save", "").isEmpty() || "yes".equals(settings.get("appendonly"));
     }
 
     private Optional<String> wantedVersion() {

@@ -35,6 +35,14 @@ public record ServerTask(
         }
     }
 
+    /**
+     * Whether it failed because the target could not run a command of the source. Another attempt would fail again, as for a hash called "fields"
+     * (findings/hash-called-fields-is-not-replicated.sh).
+     */
+    public boolean isUnreadable() {
+        return state == State.FAILED && message.startsWith("Failed to process command");
+    }
+
     /** All tasks of a reply, in its order: the newest first; none if the server knows none, as after its restart. */
     public static List<ServerTask> list(NodeReply reply) {
         return reply instanceof NodeReply.Sequence tasks

@@ -158,8 +158,9 @@ public final class MaintenancePlanner {
 
     private void handOver(String host, List<NodeId> nodes) {
         plan.add(new PlanStep.HandOver(host, nodes));
-        plan.add(new PlanStep.AwaitReturn(nodes));
+        // in this order: an old version may never get in sync, and a new copy would hide lost data
         plan.add(new PlanStep.VerifyRestart(version, nodes));
+        plan.add(new PlanStep.AwaitReturn(nodes));
         if (!picture.topology().has(Capability.BUS)) {
             nodes.forEach(this::followAgain);
         }

@@ -68,6 +68,8 @@ public enum PlanObstacle {
     ONE_HOT_SLOT("A rebalance would hardly help: slot {0} alone has {1} % of the load, and a slot cannot be divided"),
     NO_WEIGHT("At least one master needs a weight above 0 to take the slots"),
     NOT_MEASURED("The load by {0} was not measured"),
+    TRAFFIC_OVERSTATED(
+            "{0} counts {1} times as much traffic for its slots as it really has. Servers count too much for transactions and scripts. Balance by keys or by memory instead"),
     TRAFFIC_NOT_TOLD(
             "The servers do not report the traffic of their slots. Valkey 8 and Redis 8.2 and later do, after CONFIG SET cluster-slot-stats-enabled yes on every node. This user also needs +cluster|slot-stats"),
     NO_SLOTS("No slots were chosen"),
@@ -205,6 +207,10 @@ public enum PlanObstacle {
             "{0} is a secret and would appear in plans and journals. Set it on each server with redis-cli and CONFIG SET"),
     OTHER_PROMOTED("the Sentinels promoted {0} instead"),
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),
+    FAILOVER_CALLED_OFF(
+            "no replica took over within {1} s, and clients had to wait. The failover is cancelled, and {0} takes writes again"),
+    SENTINEL_PASSWORD_UNQUOTED(
+            "Sentinel {0} does not answer. The password has spaces, and most Sentinels write it into their file without quotation marks. Add them in the line sentinel auth-pass, then start it again"),
     NOT_CAUGHT_UP("replica {0} does not catch up with its master. Clients of the master had to wait for it"),
     SENTINEL_REFUSES("Sentinel {0} refuses: {1}"),
     SENTINEL_FORGETFUL("Sentinel {0} has not found the other Sentinels again"),
@@ -282,6 +288,7 @@ public enum PlanObstacle {
     MIGRATION_CANCELLED("the migration was cancelled on the server{0}"),
     MIGRATION_HOPELESS("the server has tried {0} times: {1}"),
     NODE_SAYS("node {0} says: {1}"),
+    MIGRATION_UNREADABLE("{0}. If you continue, these slots move key by key"),
     MIGRATION_GIVEN_UP("the servers cancelled the migration: {0}"),
     SETS_NO_EPOCH("node {0} does not accept a later epoch: {1}"),
     TAKES_IT_NOT("node {0} refuses it: {1}"),

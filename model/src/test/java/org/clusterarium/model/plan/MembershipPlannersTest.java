@@ -162,7 +162,7 @@ class MembershipPlannersTest {
                     assertThat(handOver.nodes())
                             .allMatch(node -> then.node(node).orElseThrow().isReplica());
                     assertThat(then.assignedSlots()).isEqualTo(SlotSet.ALL);
-                    assertThat(plan.steps().get(i + 1)).isEqualTo(new PlanStep.AwaitReturn(handOver.nodes()));
+                    assertThat(plan.steps().get(i + 2)).isEqualTo(new PlanStep.AwaitReturn(handOver.nodes()));
                 }
             }
             assertThat(handed).isEqualTo(masters);
@@ -187,7 +187,7 @@ class MembershipPlannersTest {
                         Projection.after(topology, plan, plan.steps().subList(0, i));
                 assertThat(handOver.nodes()).hasSize(1);
                 assertThat(then.node(node).orElseThrow().isReplica()).isTrue();
-                assertThat(plan.steps().get(i + 1)).isEqualTo(new PlanStep.AwaitReturn(handOver.nodes()));
+                assertThat(plan.steps().get(i + 2)).isEqualTo(new PlanStep.AwaitReturn(handOver.nodes()));
                 handed.add(node);
             }
         }

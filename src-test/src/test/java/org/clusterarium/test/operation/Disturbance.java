@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerProcess;
 
-/** What befalls an operation in its middle; servers are as before when it is over. */
+/** What befalls an operation in its middle; servers are as before when it is over. A server is locked, because an upgrade may restart it. */
 enum Disturbance {
     NONE,
     PROGRAM_KILLED {
@@ -36,20 +36,24 @@ enum Disturbance {
         @Override
         String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) throws IOException {
             ServerProcess node = oneOf(nodes, random);
-            node.kill();
-            long millis = park(random, 1_000);
-            node.restart();
-            return node.address() + ", back after " + millis + " ms";
+            synchronized (node) {
+                node.kill();
+                long millis = park(random, 1_000);
+                node.restart();
+                return node.address() + ", back after " + millis + " ms";
+            }
         }
     },
     SERVER_HANGS {
         @Override
         String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) {
             ServerProcess node = oneOf(nodes, random);
-            node.suspend();
-            long millis = park(random, 4_000);
-            node.proceed();
-            return node.address() + " for " + millis + " ms";
+            synchronized (node) {
+                node.suspend();
+                long millis = park(random, 4_000);
+                node.proceed();
+                return node.address() + " for " + millis + " ms";
+            }
         }
     },
     /** Every connection to a server breaks: those of the program and those of clients. */
@@ -57,8 +61,10 @@ enum Disturbance {
         @Override
         String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) throws IOException {
             ServerProcess node = oneOf(nodes, random);
-            try (RespClient client = new RespClient(node.port(), "")) {
-                client.call("CLIENT", "KILL", "TYPE", "normal");
+            synchronized (node) {
+                try (RespClient client = new RespClient(node.port(), "")) {
+                    client.call("CLIENT", "KILL", "TYPE", "normal");
+                }
             }
             return node.address();
         }

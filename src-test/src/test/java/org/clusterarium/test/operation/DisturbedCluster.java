@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -41,12 +42,19 @@ final class DisturbedCluster implements AutoCloseable {
     private final RememberingWriter writer;
     private final WarmProgram program;
     private final Story story;
+    private final Optional<Upgrade> upgrade;
     private final Path folder;
     /** Within which an operation is disturbed; follows what it takes. */
-    private long spanNanos = 300_000_000;
+    private long spanNanos;
 
-    /** Three masters, a replica of each, and a node that is in no cluster. */
-    DisturbedCluster(Kind kind, int databases, Path folder, long seed, Story story) throws IOException {
+    /**
+     * Three masters, a replica of each, and a node that is in no cluster.
+     *
+     * @param upgrade the only operation of this cluster; empty to draw operations
+     */
+    DisturbedCluster(Kind kind, int databases, Optional<Upgrade> upgrade, Path folder, long seed, Story story)
+            throws IOException {
+        this.upgrade = upgrade;
         this.seed = seed;
         this.databases = databases;
         this.story = story;
@@ -60,7 +68,9 @@ final class DisturbedCluster implements AutoCloseable {
         servers.start(kind, kind, kind, kind, kind, kind);
         servers.create(1);
         servers.startAnother(kind);
-        this.program = new WarmProgram(new Program(folder));
+        this.program = new WarmProgram(
+                new Program(folder), question -> upgrade.orElseThrow().answer(question, servers.nodes()));
+        this.spanNanos = upgrade.isPresent() ? 10_000_000_000L : 300_000_000;
         program.archive(Program.reshard(servers.node(0), servers.node(1), 100));
         this.writer = new RememberingWriter(servers.ports(), "", KEYS, seed, databases).start();
     }
@@ -70,7 +80,9 @@ final class DisturbedCluster implements AutoCloseable {
         Random random = new Random(seed + number * 7_919L);
         Membership now = Membership.of(servers.nodes());
         now.renewSpares();
-        String[] words = new DrawnOperation(now, random, folder.resolve("backup")).words();
+        String[] words = upgrade.isPresent()
+                ? upgrade.get().words(owner())
+                : new DrawnOperation(now, random, folder.resolve("backup")).words();
         Disturbance disturbance = Disturbance.drawn(random);
         long moment = (long) (random.nextDouble() * spanNanos);
         story.begin(number, words);
@@ -80,6 +92,9 @@ final class DisturbedCluster implements AutoCloseable {
             assertThat(outcome.code()).as("nothing disturbed it").isZero();
         }
         boolean isLeft = bringToAnEnd(random);
+        if (upgrade.isPresent()) {
+            finish(upgrade.get(), random);
+        }
         makeWell();
         story.add("it is well");
         Membership then = Membership.of(servers.nodes());
@@ -134,12 +149,22 @@ final class DisturbedCluster implements AutoCloseable {
         throw new AssertionError("no way out of the journal");
     }
 
+    /** An upgrade that was left or rolled back begins again, with the servers that still run the old version. */
+    private void finish(Upgrade rest, Random random) throws IOException {
+        for (int attempt = 0; !rest.isDone(Membership.of(servers.nodes()).members()); attempt++) {
+            assertThat(attempt).as("attempts to finish the upgrade").isLessThan(ATTEMPTS);
+            story.add("the upgrade again", program.run(rest.words(owner())));
+            bringToAnEnd(random);
+        }
+    }
+
     /** What was left half done is mended by fix; what settles by itself is given time. */
     private void makeWell() throws IOException {
         String seedNode = owner();
         int[] looks = {0};
         Await.until("check finds nothing wrong", PATIENCE_SECONDS, () -> {
-            Outcome check = program.run("cluster", "check", seedNode, "--accept", "MasterWithoutReplica");
+            Outcome check = program.run(
+                    "cluster", "check", seedNode, "--accept", "MasterWithoutReplica", "--accept", "FewMasters");
             if (check.code() != 0 && looks[0]++ % 4 == 2) {
                 story.add("check", check);
                 story.add("fix", program.run("cluster", "fix", seedNode, "--yes", "--delete-differing-copies"));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -43,12 +44,21 @@ class DisturbedOperationsTest {
         REDIS_8(Kind.REDIS_8, 1),
         VALKEY_9(Kind.VALKEY_9, 1),
         VALKEY_9_DATABASES(Kind.VALKEY_9, 4),
-        REDIS_8_6(Kind.REDIS_8_6, 1);
+        REDIS_8_6(Kind.REDIS_8_6, 1),
+        UPGRADE_7_TO_VALKEY_9(Kind.REDIS_SERVER, 1, Optional.of(new Upgrade(Kind.VALKEY_9, "9.1"))),
+        UPGRADE_8_TO_8_6(Kind.REDIS_8, 1, Optional.of(new Upgrade(Kind.REDIS_8_6, "8.6")));
 
         private final Kind kind;
         private final int databases;
+        /** A cluster can be upgraded only once, so each round starts a new one. */
+        private final Optional<Upgrade> upgrade;
 
         Setting(Kind kind, int databases) {
+            this(kind, databases, Optional.empty());
+        }
+
+        Setting(Kind kind, int databases, Optional<Upgrade> upgrade) {
+            this.upgrade = upgrade;
             this.kind = kind;
             this.databases = databases;
         }
@@ -57,7 +67,7 @@ class DisturbedOperationsTest {
     @Test
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
-                .filter(setting -> !isUsual || setting.databases == 1)
+                .filter(setting -> !isUsual || setting.databases == 1 && setting.upgrade.isEmpty())
                 .filter(setting ->
                         System.getProperty("disturb.on", setting.name()).equals(setting.name()))
                 .toList();
@@ -83,10 +93,11 @@ class DisturbedOperationsTest {
         while (round < end && failures.size() < MOST_FAILURES) {
             Story story = new Story();
             Path place = Files.createDirectories(folder.resolve(setting + "-" + round));
-            try (DisturbedCluster cluster =
-                    new DisturbedCluster(setting.kind, setting.databases, place, seed + setting.ordinal(), story)) {
+            try (DisturbedCluster cluster = new DisturbedCluster(
+                    setting.kind, setting.databases, setting.upgrade, place, seed + setting.ordinal(), story)) {
                 try {
-                    while (round < end) {
+                    int last = setting.upgrade.isPresent() ? round + 1 : end;
+                    while (round < last) {
                         cluster.round(round++);
                         if (Boolean.getBoolean("disturb.tell")) {
                             System.out.println(story.last());

@@ -19,7 +19,9 @@ import org.clusterarium.test.server.ClusterClient;
  * connection broke before the acknowledgement, that or the value after it. A server that is full, or wants a password, changes nothing.
  */
 final class RememberingWriter implements AutoCloseable {
-    private static final long PAUSE_NANOS = 1_000_000;
+    /** {@code -Ddisturb.pause=} in milliseconds: many long runs on one machine leave more processor time to the operations so. */
+    private static final long PAUSE_NANOS = Long.getLong("disturb.pause", 1) * 1_000_000;
+
     private static final String ABSENT = "";
 
     private final List<Integer> ports;

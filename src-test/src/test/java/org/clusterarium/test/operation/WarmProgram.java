@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -51,6 +52,7 @@ final class WarmProgram implements AutoCloseable {
             Program.java(ARCHIVE, "-cp", JAR + ":" + Program.libraries().resolve("*"), WaitingMain.class.getName());
     private final Map<String, String> environment;
     private final Path journals;
+    private final Consumer<String> operator;
     private long journalled;
     private Worker undisturbed;
     /** Both are absent until a command is to be disturbed. */
@@ -60,6 +62,12 @@ final class WarmProgram implements AutoCloseable {
 
     /** @param program whose folders it shares */
     WarmProgram(Program program) {
+        this(program, question -> {});
+    }
+
+    /** @param operator does the work that a question asks for; then Enter is pressed */
+    WarmProgram(Program program, Consumer<String> operator) {
+        this.operator = operator;
         this.environment = program.environment();
         this.journals = Path.of(environment.get("CLUSTERARIUM_STATE_DIR"), "operations");
         this.undisturbed = new Worker();
@@ -122,6 +130,11 @@ final class WarmProgram implements AutoCloseable {
                         return new Outcome(Integer.parseInt(line.substring(end + 1)), printed.toString());
                     }
                     printed.append(line).append('\n');
+                    if (line.contains("press Enter")) {
+                        operator.accept(line);
+                        in.write('\n');
+                        in.flush();
+                    }
                 }
             } catch (IOException killed) {
                 // its output ends with it

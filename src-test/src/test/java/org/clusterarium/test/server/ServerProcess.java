@@ -42,11 +42,11 @@ public final class ServerProcess implements AutoCloseable {
 
     private static final int LIMIT_SECONDS = 120;
 
-    private final Kind kind;
+    private Kind kind;
     private final int port;
     private final Path folder;
     private final String password;
-    private final List<String> command;
+    private List<String> command;
     private Process process;
 
     private ServerProcess(Kind kind, int port, Path folder, String password, List<String> program) throws IOException {
@@ -213,6 +213,15 @@ public final class ServerProcess implements AutoCloseable {
     public void restart() throws IOException {
         process = run();
         awaitAnswer();
+    }
+
+    /** Stops it in order, and starts another server on its files. */
+    public void upgradeTo(Kind newer) throws IOException {
+        stop();
+        kind = newer;
+        command = new ArrayList<>(newer.command());
+        command.add(folder.resolve("redis.conf").toString());
+        restart();
     }
 
     private String evidence() {

@@ -215,7 +215,7 @@ class DoctorViewModelTest {
         underWay = underWay.map(state -> state.after(new OperationEvent.Done(0)).after(new OperationEvent.Begun(1)));
         assertThat(underWay.orElseThrow().steps(StepStatus.BEGUN))
                 .singleElement()
-                .satisfies(step -> assertThat(step.step()).isInstanceOf(PlanStep.AwaitReturn.class));
+                .satisfies(step -> assertThat(step.step()).isInstanceOf(PlanStep.VerifyRestart.class));
         doctor.examine();
         assertThat(report().cards()).as("it is on its way back").isEmpty();
 

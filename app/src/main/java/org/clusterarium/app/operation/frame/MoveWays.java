@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.frame;
 
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -96,6 +97,13 @@ public final class MoveWays {
     /** Words of MIGRATE with which the source logs in at the target. */
     public List<byte[]> authentication(NodeAddress target) {
         return secrets.secretFor(target).map(MoveWays::words).orElse(List.of());
+    }
+
+    /** Whether the password of some server is several words. */
+    public boolean hasPasswordWithSpaces() {
+        return addresses.values().stream()
+                .flatMap(address -> secrets.secretFor(address).stream())
+                .anyMatch(secret -> CharBuffer.wrap(secret.password()).chars().anyMatch(Character::isWhitespace));
     }
 
     private static List<byte[]> words(NodeSecret secret) {

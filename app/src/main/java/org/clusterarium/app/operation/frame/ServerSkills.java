@@ -33,6 +33,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What the servers can do that take part in moves of slots: found out by asking them. Their versions count only for what cannot be asked: faults
@@ -60,6 +61,8 @@ public final class ServerSkills {
     private final Set<NodeId> withOpenSlots;
     private final Set<Way> relayed;
     private final PeerPorts ports;
+    /** By their targets, slots that the servers have failed to move by themselves. */
+    private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
 
     private ServerSkills(Map<NodeId, AskedServer> said, Set<NodeId> withOpenSlots, Set<Way> relayed, PeerPorts ports) {
         this.ports = ports;
@@ -118,6 +121,12 @@ public final class ServerSkills {
                         .toList()),
                 relays.keySet(),
                 PeerPorts.of(ports));
+        ways.stream()
+                .map(Way::target)
+                .distinct()
+                .filter(target -> asked.known(target).contains("MIGRATESLOTS"))
+                .forEach(target ->
+                        asked.unreadable.put(target, FailedImports.at(means.gateway(), addresses.addressOf(target))));
         steps.forEach(step -> asked.requireWay(means, step, addresses, now));
         ways.forEach(asked::requireKeys);
         copies.forEach(asked::requireDatabases);
@@ -276,12 +285,16 @@ public final class ServerSkills {
     /**
      * How slots are moved between two nodes. Where slots are open, servers refuse to move any by themselves; those are brought to their end by
      * the commands that opened them. Nor do servers move them where the target could have to evict its own keys for those of the source, or would
-     * lose function libraries.
+     * lose function libraries, or where they have failed before.
      */
     public MoveDriver driver(SlotMove move) {
         return withOpenSlots.contains(move.source())
                         || withOpenSlots.contains(move.target())
                         || mightBeEmptied(move)
+                        || !unreadable
+                                .getOrDefault(move.target(), SlotSet.EMPTY)
+                                .and(move.slots())
+                                .isEmpty()
                         || !replacedFunctions(move).isEmpty()
                 ? MoveDriver.SETSLOT
                 : MoveDriver.choose(known(move.source()), known(move.target()));

@@ -244,7 +244,9 @@ public final class ServerMoveStep extends NodeStep {
                     PlanObstacle.MIGRATION_GIVEN_UP,
                     Stream.concat(Stream.of(why(PlanObstacle.SAID, ours.message())), more)
                             .toList());
-            if (AtomicMove.mayPass(words.text())) {
+            if (ServerTask.list(reply).stream().anyMatch(one -> one.name().equals(ours.name()) && one.isUnreadable())) {
+                fail(why(PlanObstacle.MIGRATION_UNREADABLE, words));
+            } else if (AtomicMove.mayPass(words.text())) {
                 again(this::begin, words);
             } else {
                 fail(words);

@@ -2,6 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.frame.NodeStep;
 import org.clusterarium.app.operation.frame.StepTools;
@@ -38,7 +39,7 @@ final class AwaitReturnStep extends NodeStep {
                     .flatMap(reply -> reply.text().stream())
                     .map(ClusterNodesParser::parse)
                     .toList();
-            Optional<NodeId> stranger = stranger(views);
+            Optional<NodeId> stranger = stranger(nodes, this::addressOf, views);
             if (stranger.isPresent()) {
                 fail(why(PlanObstacle.NEW_ID, addressOf(stranger.get()).hostAndPort()));
                 return;
@@ -55,17 +56,19 @@ final class AwaitReturnStep extends NodeStep {
     }
 
     /** A node whose server lost its {@code nodes.conf}: it came back with another id, and knows no other node. */
-    private Optional<NodeId> stranger(List<ClusterTopology> views) {
+    static Optional<NodeId> stranger(
+            List<NodeId> nodes, Function<NodeId, NodeAddress> addresses, List<ClusterTopology> views) {
         return nodes.stream()
                 .filter(node -> views.stream()
                         .filter(view -> view.nodes().size() == 1)
                         .flatMap(view -> view.myself().stream())
                         .anyMatch(alone -> !alone.id().equals(node)
-                                && alone.address().port() == addressOf(node).port()
+                                && alone.address().port()
+                                        == addresses.apply(node).port()
                                 && (alone.address().host().isEmpty()
                                         || alone.address()
                                                 .host()
-                                                .equals(addressOf(node).host()))))
+                                                .equals(addresses.apply(node).host()))))
                 .findFirst();
     }
 

@@ -32,7 +32,8 @@ final class AwaitServersStep extends NodeStep {
                 });
     }
 
-    private static Optional<Reason> missing(NodeId node, NodeReply info) {
+    /** Empty if the server answers and has loaded its data. */
+    static Optional<Reason> missing(NodeId node, NodeReply info) {
         boolean isLoading = info.text()
                 .flatMap(text -> InfoParser.parse(text).text("loading"))
                 .filter("1"::equals)

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.clusterarium.app.operation.frame.NodeStep;
 import org.clusterarium.app.operation.frame.ServerRole;
 import org.clusterarium.app.operation.frame.StepTools;
 import org.clusterarium.app.session.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
@@ -30,6 +32,9 @@ final class SentinelFailoverStep extends NodeStep {
     /** Longer than a failover takes; clients go on by themselves then, even without this program. */
     private static final long HOLD_MILLIS = 15_000;
 
+    private static final NodeCommand PAUSE = NodeCommand.of("CLIENT", "PAUSE", Long.toString(HOLD_MILLIS), "WRITE");
+    private static final String IDLE = "no-failover";
+    /** For so long clients wait for the replica to catch up, and then for its promotion. */
     private static final long CATCH_UP_SECONDS = 8;
 
     /**
@@ -48,11 +53,16 @@ final class SentinelFailoverStep extends NodeStep {
     private boolean isHolding;
     private boolean cannotCoordinate;
     private long heldSince;
+    /** The Sentinel that took the order. */
+    private NodeAddress leader;
+    /** When the master's clients were first seen to wait for the ordered failover. */
+    private OptionalLong blockedSince = OptionalLong.empty();
 
     SentinelFailoverStep(StepTools tools, SentinelStep.FailOver step) {
         super(tools);
         this.step = step;
         this.master = step.master();
+        this.leader = step.sentinels().getFirst();
         this.replica = addressOf(step.replica());
     }
 
@@ -62,7 +72,12 @@ final class SentinelFailoverStep extends NodeStep {
         List<Question> questions =
                 new ArrayList<>(List.of(new Question(replica, INFO), new Question(addressOf(master), INFO)));
         step.sentinels().forEach(sentinel -> questions.add(new Question(sentinel, where)));
-        askAll(questions, this::look);
+        if (isOrdered) {
+            // clients wait meanwhile, and the replica may hang
+            askPatiently(questions, this::look);
+        } else {
+            askAll(questions, this::look);
+        }
     }
 
     private void look(List<NodeReply> replies) {
@@ -74,7 +89,13 @@ final class SentinelFailoverStep extends NodeStep {
         Optional<NodeAddress> another = named.stream()
                 .filter(place -> !isSame(place, replica) && !isSame(place, addressOf(master)))
                 .findFirst();
-        if (named.isEmpty()) {
+        boolean isPromoted = ofReplica.filter(NodeInfo::master).isPresent()
+                || named.stream().anyMatch(place -> !isSame(place, addressOf(master)));
+        if (isOrdered && !isPromoted && blocksTooLong(replies.get(1))) {
+            callOff();
+        } else if (named.isEmpty() && isOrdered) {
+            again();
+        } else if (named.isEmpty()) {
             end(why(PlanObstacle.NO_SENTINEL));
         } else if (another.isPresent() && step.isOpen() && (isOrdered || !isHolding)) {
             goOnWith(another.get());
@@ -92,6 +113,40 @@ final class SentinelFailoverStep extends NodeStep {
         } else {
             order(ofMaster, ofReplica.get());
         }
+    }
+
+    private boolean blocksTooLong(NodeReply ofMaster) {
+        boolean isBlocked = ofMaster.text()
+                .map(InfoParser::parse)
+                .filter(info -> isHolding
+                        || !info.text("master_failover_state").orElse(IDLE).equals(IDLE))
+                .isPresent();
+        if (isBlocked && blockedSince.isEmpty()) {
+            blockedSince = OptionalLong.of(seconds());
+        }
+        return isBlocked && seconds() - blockedSince.getAsLong() >= CATCH_UP_SECONDS;
+    }
+
+    /**
+     * Sentinels wait for a replica that hangs until {@code failover-timeout}, three minutes by default
+     * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that. Without it the replica would be promoted when it wakes, and lack
+     * what clients wrote meanwhile.
+     */
+    private void callOff() {
+        Question forget = new Question(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
+        ask(
+                master,
+                NodeCommand.of("FAILOVER", "ABORT"),
+                aborted -> askAll(List.of(forget), replies -> {
+                    if (replies.getFirst() instanceof NodeReply.Whole) {
+                        ask(
+                                master,
+                                NodeCommand.of("CLIENT", "UNPAUSE"),
+                                reply -> fail(why(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)));
+                    } else {
+                        end(why(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), said(replies.getFirst())));
+                    }
+                }));
     }
 
     /** Another server than planned is the master: it is the one to be replaced, or what the Sentinels have chosen. */
@@ -118,7 +173,8 @@ final class SentinelFailoverStep extends NodeStep {
         } else if (!isHolding) {
             hold();
         } else if (ofReplica.replicationOffset() >= ofMaster.get().replicationOffset()) {
-            tell(0);
+            // the pause begins anew, so that it cannot end before the failover is done or called off
+            ask(master, PAUSE, reply -> tell(0));
         } else if (seconds() - heldSince > CATCH_UP_SECONDS) {
             end(why(PlanObstacle.NOT_CAUGHT_UP, step.replica()));
         } else {
@@ -152,10 +208,7 @@ final class SentinelFailoverStep extends NodeStep {
     private void hold() {
         isHolding = true;
         heldSince = seconds();
-        ask(
-                master,
-                NodeCommand.of("CLIENT", "PAUSE", Long.toString(HOLD_MILLIS), "WRITE"),
-                reply -> afterShortPause(this::begin));
+        ask(master, PAUSE, reply -> afterShortPause(this::begin));
     }
 
     /** Asks one Sentinel after the other until one does it. */
@@ -166,6 +219,7 @@ final class SentinelFailoverStep extends NodeStep {
             NodeReply reply = replies.get(0);
             if (reply.isOk() || isUnderWay(reply)) {
                 isOrdered = true;
+                leader = sentinel;
                 again();
             } else if (which + 1 < step.sentinels().size()) {
                 tell(which + 1);

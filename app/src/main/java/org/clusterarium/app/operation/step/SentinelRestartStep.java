@@ -57,10 +57,7 @@ final class SentinelRestartStep extends NodeStep {
                 return;
             }
             if (info.isEmpty()) {
-                laterWithin(
-                        workedUntil + LOADING_SECONDS,
-                        this::look,
-                        why(PlanObstacle.GIVES_NO_ANSWER, address, said(replies.get(0))));
+                laterWithin(workedUntil + LOADING_SECONDS, this::look, silence(address, replies.get(0)));
                 return;
             }
             difference = step.withHost()
@@ -77,6 +74,13 @@ final class SentinelRestartStep extends NodeStep {
                 awaitOthers(replies);
             }
         });
+    }
+
+    /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
+    private Reason silence(String address, NodeReply reply) {
+        return tools().ways().hasPasswordWithSpaces()
+                ? why(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
+                : why(PlanObstacle.GIVES_NO_ANSWER, address, said(reply));
     }
 
     private void awaitOthers(List<NodeReply> replies) {

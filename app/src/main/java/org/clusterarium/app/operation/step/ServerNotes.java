@@ -42,13 +42,13 @@ final class ServerNotes {
         });
     }
 
-    /** Whether the server tells that it loaded no key at its start, as since redis 7.0. */
+    /** Whether the server has no key, or tells that it loaded none at its start, as since redis 7.0. */
     static boolean startedEmpty(List<NodeReply> replies) {
-        return replies.get(0)
-                .text()
-                .map(InfoParser::parse)
-                .filter(info -> info.number("rdb_last_load_keys_loaded").orElse(1) == 0)
-                .isPresent();
+        InfoReply info = InfoParser.parse(replies.get(0).text().orElse(""));
+        // what an append-only file brings back is not counted as loaded
+        return NodeInfo.of(info).keys() == 0
+                || info.number("aof_enabled").orElse(1) == 0
+                        && info.number("rdb_last_load_keys_loaded").orElse(1) == 0;
     }
 
     private static Map<String, String> settings(List<NodeReply> replies) {

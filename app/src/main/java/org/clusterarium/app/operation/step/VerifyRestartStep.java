@@ -1,15 +1,24 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.operation.frame.NodeStep;
 import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -22,6 +31,9 @@ final class VerifyRestartStep extends NodeStep {
     private final List<NodeId> nodes;
     private final RestartCheck check;
     private final List<Noted> notes = new ArrayList<>();
+    /** Run ids of servers that were seen without data: a copy from their master hides that a moment later. */
+    private final Set<String> emptyRuns = new HashSet<>();
+
     private List<Reason> differences = List.of();
 
     VerifyRestartStep(StepTools tools, PlanStep.VerifyRestart step, List<Noted> notes) {
@@ -33,31 +45,60 @@ final class VerifyRestartStep extends NodeStep {
     @Override
     public void begin() {
         List<Question> questions = nodes.stream()
-                .flatMap(node -> ServerNotes.QUESTIONS.stream().map(command -> new Question(addressOf(node), command)))
+                .flatMap(node -> Stream.concat(ServerNotes.QUESTIONS.stream(), Stream.of(VIEW))
+                        .map(command -> new Question(addressOf(node), command)))
                 .toList();
         askPatiently(questions, replies -> {
-            if (isFinished()) {
-                return;
-            }
-            int each = ServerNotes.QUESTIONS.size();
-            List<Reason> found = new ArrayList<>();
-            notes.clear();
-            for (int i = 0; i < nodes.size(); i++) {
-                var answers = replies.subList(i * each, (i + 1) * each);
-                ServerNotes.read(nodes.get(i), true, answers).ifPresent(now -> {
-                    notes.add(now);
-                    found.addAll(check.differences(now, ServerNotes.startedEmpty(answers)));
-                });
-            }
-            if (notes.size() == nodes.size()) {
-                differences = List.copyOf(found);
-            }
-            if (notes.size() == nodes.size() && found.isEmpty()) {
-                complete();
-            } else {
-                later(PAUSE_NANOS, this::begin);
+            if (!isFinished()) {
+                int each = replies.size() / nodes.size();
+                look(IntStream.range(0, nodes.size())
+                        .mapToObj(i -> replies.subList(i * each, (i + 1) * each))
+                        .toList());
             }
         });
+    }
+
+    /** @param answers of each node, the last of them its view */
+    private void look(List<List<NodeReply>> answers) {
+        List<ClusterTopology> views = views(answers.stream().map(List::getLast).toList()).stream()
+                .map(NodeView::topology)
+                .filter(view -> view.has(Capability.BUS))
+                .toList();
+        Optional<NodeId> stranger = AwaitReturnStep.stranger(nodes, this::addressOf, views);
+        Optional<Reason> missing = IntStream.range(0, nodes.size())
+                .mapToObj(i ->
+                        AwaitServersStep.missing(nodes.get(i), answers.get(i).getFirst()))
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (stranger.isPresent()) {
+            fail(why(PlanObstacle.NEW_ID, addressOf(stranger.get()).hostAndPort()));
+        } else if (missing.isEmpty()) {
+            compare(answers);
+        } else if (differences.isEmpty()) {
+            laterWithin(LOADING_SECONDS, this::begin, missing.get());
+        } else {
+            // the person corrects it
+            later(PAUSE_NANOS, this::begin);
+        }
+    }
+
+    private void compare(List<List<NodeReply>> answers) {
+        List<Reason> found = new ArrayList<>();
+        notes.clear();
+        for (int i = 0; i < nodes.size(); i++) {
+            Noted now = ServerNotes.read(nodes.get(i), true, answers.get(i)).orElseThrow();
+            if (ServerNotes.startedEmpty(answers.get(i))) {
+                emptyRuns.add(now.runId());
+            }
+            notes.add(now);
+            found.addAll(check.differences(now, emptyRuns.contains(now.runId())));
+        }
+        differences = List.copyOf(found);
+        if (found.isEmpty()) {
+            complete();
+        } else {
+            later(PAUSE_NANOS, this::begin);
+        }
     }
 
     /** Servers as they were accepted: what differs is expected of the next ones. */
@@ -73,7 +114,9 @@ final class VerifyRestartStep extends NodeStep {
 
     @Override
     public Optional<Reason> awaited() {
-        return isFinished() ? Optional.empty() : differences.stream().findFirst();
+        return isFinished()
+                ? Optional.empty()
+                : differences.stream().findFirst().or(super::awaited);
     }
 
     @Override

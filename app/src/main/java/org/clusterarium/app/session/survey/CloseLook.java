@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -186,6 +187,8 @@ public final class CloseLook {
                     .map(answer -> CompletableFuture.supplyAsync(() -> look.apply(answer), threads))
                     .toList();
             return underWay.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RefusedException refused ? refused : failed;
         }
     }
 

@@ -81,6 +81,7 @@ final class HotKeyFinder {
                 // ends by itself if this program does not end it
                 "DURATION",
                 Long.toString(search.most().toSeconds() + 1)));
+        Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
         // where another user has begun before, the answer is what was counted since then
         replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Failure no && !no.forbidsCommand());
@@ -89,11 +90,30 @@ final class HotKeyFinder {
         List<NodeAddress> counting = new ArrayList<>(nodes);
         replies.keySet().stream().filter(node -> !begun.contains(node)).forEach(counting::remove);
         List<HotKey> keys = new ArrayList<>();
-        questions
-                .ask(counting, List.of(GET))
-                .forEach((node, reply) -> keys.addAll(HotKey.parse(node, reply.getFirst())));
+        Map<NodeAddress, List<NodeReply>> counted = questions.ask(counting, List.of(GET));
+        Map<NodeAddress, List<NodeReply>> after = questions.replies(counting, List.of(WireTraffic.QUESTION));
+        counted.forEach((node, reply) -> {
+            List<HotKey> told = HotKey.parse(node, reply.getFirst());
+            long bytes = told.stream().mapToLong(HotKey::networkBytes).sum();
+            boolean isWrong = begun.contains(node)
+                    && wire(before, node)
+                            .overstatement(wire(after, node), bytes)
+                            .isPresent();
+            keys.addAll(
+                    isWrong
+                            ? told.stream()
+                                    .filter(key -> key.load() > 0)
+                                    .map(HotKey::withoutNetworkBytes)
+                                    .toList()
+                            : told);
+        });
         questions.replies(begun, List.of(NodeCommand.of("HOTKEYS", "STOP"), NodeCommand.of("HOTKEYS", "RESET")));
         return keys;
+    }
+
+    private static WireTraffic wire(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
+        return WireTraffic.of(
+                replies.getOrDefault(node, List.of(new NodeReply.Nothing())).getFirst());
     }
 
     /** Until the search is stopped, at most so long. */

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -60,13 +63,33 @@ final class SlotMeasurement {
         static final Figures NONE = new Figures(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** @param sample for traffic */
+    /**
+     * @param sample for traffic
+     * @throws RefusedException if traffic is asked for, and the server counts far more for its slots than it has
+     */
     Figures take(Set<Measure> measures, TrafficSample sample) {
         boolean holds = measures.contains(Measure.KEYS) || measures.contains(Measure.BYTES);
         Figures held = holds ? take(measures, stats()) : Figures.NONE;
-        return measures.contains(Measure.TRAFFIC)
-                ? new Figures(held.keys(), held.bytes(), sample.take(() -> stats().flatMap(this::trafficSums)))
-                : held;
+        return measures.contains(Measure.TRAFFIC) ? new Figures(held.keys(), held.bytes(), traffic(sample)) : held;
+    }
+
+    private Optional<Map<Integer, Long>> traffic(TrafficSample sample) {
+        WireTraffic before = wire();
+        Optional<Map<Integer, Long>> rates = sample.take(() -> stats().flatMap(this::trafficSums));
+        long perSecond = rates.orElse(Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        before.overstatement(wire(), perSecond * TimeUnit.NANOSECONDS.toSeconds(TrafficSample.NANOS))
+                .ifPresent(factor -> {
+                    throw new RefusedException(PlanObstacle.TRAFFIC_OVERSTATED, node.hostAndPort(), factor);
+                });
+        return rates;
+    }
+
+    private WireTraffic wire() {
+        return WireTraffic.of(questions.ask(node, List.of(WireTraffic.QUESTION)).stream()
+                .findFirst()
+                .orElseGet(NodeReply.Nothing::new));
     }
 
     /** What the server keeps account of; empty if it does not know the command or may not be asked. */

@@ -243,6 +243,9 @@ class SlotRoundTest {
         public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
             asked.add(command.words() + " " + command.text(2));
             nodes.add(node);
+            if (command.equals(WireTraffic.QUESTION)) {
+                return CompletableFuture.completedFuture(NodeReply.Text.of(""));
+            }
             int first = Integer.parseInt(command.text(3));
             int last = Integer.parseInt(command.text(4));
             return CompletableFuture.completedFuture(new NodeReply.Sequence(
