@@ -243,6 +243,26 @@
             </configuration>
           </execution>
           <execution>
+            <!-- target/web: the lessons as web pages, as the workflow publishes them -->
+            <id>lesson-gallery</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${shellFiles.skip}</skip>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--module-path=${project.build.directory}/dist/lib</argument>
+                <argument>--module=org.clusterarium.app/org.clusterarium.app.window.Main</argument>
+                <argument>sim</argument>
+                <argument>lessons</argument>
+                <argument>--out=${project.build.directory}/web/lessons</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>modern-classes</id>
             <phase>package</phase>
             <goals>

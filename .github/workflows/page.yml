@@ -1,4 +1,4 @@
-# Publishes the page that lets readers kill a host in their browser, with every change of the main branch.
+# Publishes the page that lets readers kill a host in their browser, and all lessons, with every change of the main branch.
 name: page
 on:
   push:
@@ -25,6 +25,8 @@ jobs:
           cache: maven
       - run: mvn -B -ntp package -DskipTests -pl app -am
       - run: |
+          cp -r app/target/web site
+          app/target/dist/bin/clusterarium sim lessons --javascript --out site/lessons-javascript
           app/target/dist/bin/clusterarium sim page --out site/index.html
           app/target/dist/bin/clusterarium sim page --javascript --out site/javascript.html
       - uses: actions/configure-pages@v5

@@ -4,12 +4,16 @@
 const $ = id => document.getElementById(id);
 const SECOND = 1e6;
 const SHORTEST_TIMELINE = 20 * SECOND;
-const MOST_FRAME_MILLIS = 100;
+/** A slow frame is made up for, a tab that was hidden is not. */
+const MOST_FRAME_MILLIS = 250;
+const BETWEEN_PICTURES_MILLIS = 200;
 const PLAY = 'M5 3.5v13l11.5-6.5z';
 const PAUSE = 'M4.5 4h4v12h-4zM11.5 4h4v12h-4z';
 
 let simulator;
 let picture;
+/** The lesson, if the page has one. */
+let course;
 let story = [];
 let turns = -1;
 let read = -Infinity;
@@ -19,10 +23,18 @@ let seen = -1;
 let planned = 0;
 let isPlaying = false;
 let rest = 0;
-let language = (navigator.language || '').startsWith('zh') ? 'zh' : 'en';
+let language = (/^#(en|zh)$/.test(location.hash) ? location.hash.slice(1) : navigator.language || '').startsWith('zh') ? 'zh' : 'en';
 
-const words = (key, ...facts) => simulator.text('ui.' + key, language, facts.join('\n'));
+const known = new Map();
+/** Each picture needs dozens of texts, and formatting them again would take most of a frame. */
+function words(key, ...facts) {
+  const asked = [key, language, ...facts].join('\n');
+  if (!known.has(asked)) known.set(asked, simulator.text('ui.' + key, language, facts.join('\n')));
+  return known.get(asked);
+}
+
 const seconds = micros => (micros / SECOND).toFixed(1) + ' s';
+const isNarrow = matchMedia('(max-width: 820px)');
 const isCalm = matchMedia('(prefers-reduced-motion: reduce)');
 
 async function load() {
@@ -38,6 +50,7 @@ async function load() {
 function openScenario(text) {
   simulator.open(text);
   picture.clear();
+  course?.forget();
   seen = -1;
   now = 0;
   turns = -1;
@@ -75,6 +88,7 @@ function advance(micros) {
     } else {
       now = simulator.run(left);
       readStory();
+      course?.follow();
     }
     left -= Math.max(1, now - before);
   }
@@ -83,14 +97,15 @@ function advance(micros) {
 /** Until when something may still follow from what has happened, or from what the scenario has in store. */
 function patience() {
   const last = story.length ? story[story.length - 1].at : 0;
-  return Math.max(last, planned) + 2 * simulator.timeout() + 4 * SECOND;
+  return Math.max(last, planned, course?.running ? simulator.now() : course?.ended ?? 0) + 2 * simulator.timeout() + 4 * SECOND;
 }
 
 /** To a step of the story; the next one that is not known yet is simulated. */
 function goTo(index) {
-  while (index >= story.length && simulator.now() < patience()) {
+  for (const end = patience(); index >= story.length && simulator.now() < end;) {
     simulator.run(SECOND);
     readStory();
+    course?.follow();
   }
   read = -Infinity;
   readStory();
@@ -128,9 +143,18 @@ function draw() {
   const step = story[shown];
   seen = Math.min(Math.max(seen, shown), story.length - 1);
   const hosts = JSON.parse(simulator.picture(now));
-  write($('say'), step ? step.text : words('start'));
-  write($('why'), step ? step.why : words(hosts.some(host => host.sentinel) ? 'start.why.sentinels' : 'start.why'));
-  picture.draw(hosts, step);
+  // commands of lessons change things of which the story does not tell: between its steps, the sentence of the window does
+  const isBetween = course && step?.at !== now;
+  const said = isBetween ? JSON.parse(simulator.sentence(now, language)) : step;
+  write($('say'), said ? said.text : words('start'));
+  write($('why'), course?.isAsking() && !course.running ? '' : said ? said.why : words(hosts.some(host => host.sentinel) ? 'start.why.sentinels' : 'start.why'));
+  picture.draw(hosts, isBetween ? null : step);
+  drawMarks(drawTime());
+  drawStory();
+}
+
+/** What moves with every frame; returns the length of the timeline. */
+function drawTime() {
   const end = simulator.now();
   const scale = SHORTEST_TIMELINE * 2 ** Math.max(0, Math.ceil(Math.log2(end / SHORTEST_TIMELINE)));
   $('time').max = scale;
@@ -140,8 +164,7 @@ function draw() {
   $('live').disabled = now >= end;
   $('back').disabled = shown < 0;
   $('next').disabled = shown === story.length - 1 && (end >= patience() || !story.length && !planned);
-  drawMarks(scale);
-  drawStory();
+  return scale;
 }
 
 function drawMarks(scale) {
@@ -185,8 +208,8 @@ function drawStory() {
     write(item.querySelector('time'), seconds(step.at));
     write(item.querySelector('span'), step.text);
     if ((index === shown) !== item.firstChild.hasAttribute('aria-current')) {
-      item.firstChild.toggleAttribute('aria-current');
-      if (index === shown) list.scrollTop = item.offsetTop - list.offsetTop - list.clientHeight / 2;
+      item.firstChild.ariaCurrent = index === shown ? 'step' : null;
+      if (index === shown) $('steps').scrollTop = item.offsetTop - $('steps').offsetTop - $('steps').clientHeight / 2;
     }
   });
 }
@@ -197,6 +220,7 @@ function speak(chosen) {
   document.querySelectorAll('[data-text]').forEach(target => write(target, words(target.dataset.text)));
   document.querySelectorAll('[data-label]').forEach(target => target.setAttribute('aria-label', words(target.dataset.label)));
   document.title = words('title') + ' – Clusterarium';
+  course?.draw();
   turns = -1;
   readStory();
   play(isPlaying);
@@ -219,11 +243,14 @@ function frame(time) {
     } else if (rest > 0) {
       rest -= passed;
     } else {
+      const before = shown;
       advance(passed * 1000 * (Number($('speed').value) || 1));
-      // large clusters take a whole frame to draw: ten pictures a second are enough there
-      if (picture.nodes.size <= FEW_NODES || rest > 0 || time - drawn > 100) {
+      // between two steps, nodes change only with a new snapshot
+      if (shown !== before || time - drawn > BETWEEN_PICTURES_MILLIS) {
         drawn = time;
         draw();
+      } else {
+        drawTime();
       }
     }
     if (!isCalm.matches && picture.nodes.size <= FEW_NODES && now > told) {
@@ -248,9 +275,13 @@ function listen() {
   $('language').onclick = () => speak(language === 'zh' ? 'en' : 'zh');
   $('theme').onclick = () => document.documentElement.classList.toggle('light');
   document.addEventListener('keydown', event => {
-    if (event.target.closest('button, select, textarea, dialog') && event.key === ' ' || $('sharing').open || event.ctrlKey || event.altKey) return;
+    if (event.target.closest('button, select, summary, textarea, dialog') && event.key === ' ' || $('sharing').open || event.ctrlKey || event.metaKey || event.altKey) return;
     const keys = {' ': () => play(!isPlaying), ArrowLeft: () => goTo(shown - 1), ArrowRight: () => goTo(shown + 1)};
-    if (keys[event.key] && !event.target.closest('select')) {
+    if (course) {
+      Object.assign(keys, {PageDown: () => course.goOn(), PageUp: () => course.turn(-1)});
+      for (let number = 1; number <= 9; number++) keys[number] = () => course.vote(number - 1);
+    }
+    if (keys[event.key] && (event.key.startsWith('Page') || !event.target.closest('select'))) {
       event.preventDefault();
       keys[event.key]();
     }
@@ -277,6 +308,7 @@ function share() {
     try {
       openScenario($('text').value);
       $('sharing').close();
+      course?.draw();
       play(true);
     } catch (refused) {
       $('problem').textContent = words('open.bad', refused.message);
@@ -289,6 +321,7 @@ async function start() {
   try {
     simulator = await load();
     picture = new Picture(act, words);
+    if ($('course').textContent) course = new Course(JSON.parse($('course').textContent));
     openScenario($('scenario').textContent);
     speak(language);
     listen();

@@ -56,6 +56,7 @@ class Picture {
     }
     hosts.forEach(host => this.drawHost(host, area));
     this.shards = 1 + Math.max(...all.map(node => node.shard));
+    this.hasSlots = all.some(node => node.slots.length);
     const focus = new Set(step ? step.focus : []);
     all.forEach(node => this.drawNode(node, focus.has(node.id)));
     this.drawSlots(all);
@@ -103,13 +104,13 @@ class Picture {
   drawNode(node, isFocus) {
     const drawn = this.nodes.get(node.id);
     const role = this.words(node.paused ? 'paused' : !node.up ? 'off' : node.master ? 'master' : 'replica');
-    drawn.whole.className = 'node' + (node.master ? ' master' : '') + (node.up ? '' : ' down') + (isFocus ? ' focus' : '');
+    drawn.whole.className = 'node' + (node.master ? ' master' : '') + (node.up ? '' : ' down') + (node.apart ? ' apart' : '') + (isFocus ? ' focus' : '');
     drawn.whole.style.setProperty('--shard', this.colour(node));
     write(drawn.port, String(node.port));
     write(drawn.role, role);
-    write(drawn.more, node.master || !node.up ? '' : this.words('of', node.of));
+    write(drawn.more, !node.up ? '' : node.master ? (this.hasSlots && !node.slots.length ? this.words('noSlots') : '') : this.words('of', node.of));
     const slots = node.slots.map(range => range.join('–')).join(', ');
-    drawn.whole.title = [node.name, role, node.master ? slots : this.words('of', node.of)].join(', ');
+    drawn.whole.title = [node.name, role, node.master ? slots : this.words('of', node.of), node.master && node.epoch ? this.words('epoch', node.epoch) : node.apart ? this.words('apart') : ''].filter(Boolean).join(', ');
   }
 
   /** More than eight colours cannot be told apart: then three take turns. */
@@ -123,16 +124,18 @@ class Picture {
     const ranges = nodes.flatMap(node => node.slots.map(([from, to]) => ({node, from, to, owner: node.name, down: !node.serves})));
     ranges.sort((one, other) => one.from - other.from);
     const pieces = [];
-    for (const range of ranges) {
+    for (const range of this.withGaps(ranges)) {
       const last = pieces[pieces.length - 1];
-      if (last && last.down && range.down && last.to + 1 === range.from) {
+      if (last && last.to >= range.from) {
+        Object.assign(last, {to: Math.max(last.to, range.to), owner: last.owner + ', ' + range.owner, down: false, rivals: true});
+      } else if (last && last.down && range.down && last.to + 1 === range.from) {
         last.to = range.to;
         last.owner = '';
       } else {
         pieces.push(range);
       }
     }
-    const texts = pieces.map(piece => [`${piece.from}–${piece.to}`, piece.owner, piece.down ? this.words('noMaster') : '']);
+    const texts = pieces.map(piece => [`${piece.from}–${piece.to}`, piece.owner, piece.down ? this.words('noMaster') : piece.rivals ? this.words('rivals') : '']);
     const key = texts.join(';') + this.colour({shard: 0});
     if (bar.dataset.state === key) return;
     bar.dataset.state = key;
@@ -141,11 +144,23 @@ class Picture {
     bar.setAttribute('aria-label', this.words('slots') + ': ' + texts.map(text => text.join(' ')).join('; '));
     pieces.forEach((piece, index) => {
       const size = piece.to - piece.from + 1;
-      const drawn = element('div', piece.down ? 'down' : '', bar);
+      const drawn = element('div', piece.down ? 'down' : piece.rivals ? 'rivals' : '', bar);
       drawn.style.cssText = `flex:${size};--shard:${this.colour(piece.node)}`;
       drawn.title = texts[index].join(' ');
       ['span', 'b', 'i'].forEach((tag, part) => texts[index][part] && size > SLOTS / [12, 18, 12][part] && element(tag, '', drawn, texts[index][part]));
     });
+  }
+
+  /** Slots without an owner are offline too. Outside a cluster there are no slots. */
+  withGaps(ranges) {
+    let next = 0;
+    const gap = end => (next < end ? [{node: {shard: -1}, from: next, to: end - 1, owner: '', down: true}] : []);
+    const all = ranges.flatMap(range => {
+      const before = gap(range.from);
+      next = Math.max(next, range.to + 1);
+      return [...before, range];
+    });
+    return ranges.length ? [...all, ...gap(SLOTS)] : [];
   }
 
   /** Where the discs are, for arrows and pings. */
@@ -181,7 +196,8 @@ class Picture {
     const group = document.querySelector('#arrows g');
     group.textContent = '';
     const labels = [];
-    for (const arrow of arrows) {
+    // where there is room for one label only, it is that of the answer
+    for (const arrow of [...arrows].sort((one, other) => one.open - other.open)) {
       const from = this.discs.get(arrow.from);
       const to = this.discs.get(arrow.to);
       if (from && to) this.drawArrow(group, arrow, from, to, labels);
@@ -205,11 +221,12 @@ class Picture {
       x: (1 - t) ** 2 * start.x + 2 * t * (1 - t) * middle.x + t * t * end.x,
       y: (1 - t) ** 2 * start.y + 2 * t * (1 - t) * middle.y + t * t * end.y,
     });
+    const isApart = spot => labels.every(label => Math.abs(label.x - spot.x) > (label.width + width) / 2 + 4 || Math.abs(label.y - spot.y) > 36);
     const isFree = spot =>
-      labels.every(label => Math.abs(label.x - spot.x) > (label.width + width) / 2 + 4 || Math.abs(label.y - spot.y) > 36) &&
+      isApart(spot) &&
       [...this.discs.values()].every(disc => Math.abs(disc.x - spot.x) > disc.r + width / 2 || Math.abs(disc.y - spot.y) > disc.r + 16);
     const free = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(at).find(isFree);
-    if (!free && labels.some(label => label.text === arrow.text)) {
+    if (!free && (!isApart(at(0.5)) || labels.some(label => label.text === arrow.text))) {
       drawn.remove();
       return;
     }

@@ -15,6 +15,8 @@ public final class Catalogue {
     /** Taken by hand in a browser; the README of {@code simulator/web} says how. */
     private static final String WEB_PAGE = "web-page.png";
 
+    private static final String WEB_LESSON = "web-lesson.png";
+
     private Catalogue() {}
 
     /** In the order in which they are drawn. */
@@ -44,9 +46,9 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** The files of the catalogue's pictures, the moving one and that of the web page included. */
+    /** The files of the catalogue's pictures, the moving one and those of the web pages included. */
     public static List<String> fileNames() {
-        return Stream.concat(pictures().stream().map(Picture::fileName), Stream.of(Film.FILE_NAME, WEB_PAGE))
+        return Stream.concat(pictures().stream().map(Picture::fileName), Stream.of(Film.FILE_NAME, WEB_PAGE, WEB_LESSON))
                 .toList();
     }
 

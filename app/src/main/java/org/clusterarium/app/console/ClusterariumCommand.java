@@ -131,7 +131,7 @@ public final class ClusterariumCommand implements Callable<Integer> {
             case "keys" -> group(words, new KeysCommand(), List.of("report"));
             case "incident" -> group(words, new IncidentCommand(), IncidentCommand.NAMES);
             case "lab" -> group(words, new LabCommand(), List.of("run", "demo"));
-            default -> group(words, new SimCommand(), List.of("show", "page", "forecast", "replay", "run"));
+            default -> group(words, new SimCommand(), List.of("show", "page", "lessons", "forecast", "replay", "run"));
         };
     }
 

@@ -2,6 +2,7 @@ package org.clusterarium.app.console;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -144,6 +145,9 @@ public interface Jobs {
 
     /** Saves a simulation as a web page. */
     int savePage(SimulationSource source, PageRequest request, Console console);
+
+    /** Saves lessons as web pages; those of the program if no files are named. */
+    int saveLessons(List<Path> files, Path folder, boolean isJavaScript, Console console);
 
     /** Says how long writes would be refused; returns 1 if it could not be found out. */
     int forecast(SimulationSource source, ForecastRequest request, Console console);

@@ -1,10 +1,13 @@
 package org.clusterarium.app.console;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code clusterarium sim}: each method is a command. */
 @Command(
@@ -15,6 +18,9 @@ import picocli.CommandLine.Option;
         description = "Simulates clusters. The same seed gives the same run.",
         synopsisSubcommandLabel = "COMMAND")
 final class SimCommand {
+    private static final String JAVASCRIPT =
+            "For browsers that refuse the usual page, as some versions of Safari do. The simulation is slower there.";
+
     @Command(name = "show", description = "Opens a simulation in the window.")
     static int show(@Mixin SimulationArguments on) {
         return on.jobs().showSimulation(on.source(), on.console());
@@ -44,6 +50,15 @@ final class SimCommand {
     }
 
     @Command(
+            name = "lessons",
+            mixinStandardHelpOptions = true,
+            versionProvider = ProductVersion.class,
+            description = "Saves lessons as web pages, with a list of all. Their experiments run in the browser.")
+    static int lessons(@Mixin LessonArguments on) {
+        return on.jobs().saveLessons(on.files, on.folder, on.isJavaScript, on.console());
+    }
+
+    @Command(
             name = "forecast",
             description =
                     "Predicts how long writes would stop if hosts died. It simulates a copy and does not change your servers.")
@@ -61,15 +76,24 @@ final class SimCommand {
         return on.run();
     }
 
+    /** Which lessons are saved as pages, and how. */
+    static final class LessonArguments extends OutputOptions {
+        @Parameters(paramLabel = "FILE", description = "Your own lessons, in order (default: the built-in lessons).")
+        private List<Path> files = new ArrayList<>();
+
+        @Option(names = "--out", paramLabel = "FOLDER", required = true, description = "Where the pages are written.")
+        private Path folder = Path.of("");
+
+        @Option(names = "--javascript", description = JAVASCRIPT)
+        private boolean isJavaScript;
+    }
+
     /** Which simulation is saved as a page, and how. */
     static final class PageArguments extends SimulationArguments {
         @Option(names = "--out", paramLabel = "FILE", required = true, description = "The HTML file to write.")
         private Path file = Path.of("");
 
-        @Option(
-                names = "--javascript",
-                description =
-                        "For browsers that refuse the usual page, as some versions of Safari do. The simulation is slower there.")
+        @Option(names = "--javascript", description = JAVASCRIPT)
         private boolean isJavaScript;
 
         @ArgGroup

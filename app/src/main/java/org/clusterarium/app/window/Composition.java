@@ -2,6 +2,7 @@ package org.clusterarium.app.window;
 
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -218,6 +219,11 @@ final class Composition implements Jobs {
     public int savePage(SimulationSource source, PageRequest request, Console console) {
         return new SimulationSources(cluster(console), console, true)
                 .with(source, scenario -> new PageJob(console).save(scenario, request));
+    }
+
+    @Override
+    public int saveLessons(List<Path> files, Path folder, boolean isJavaScript, Console console) {
+        return new PageJob(console).saveLessons(files, folder, isJavaScript);
     }
 
     @Override

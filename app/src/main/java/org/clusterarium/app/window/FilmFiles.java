@@ -1,11 +1,17 @@
 package org.clusterarium.app.window;
 
 import java.awt.image.BufferedImage;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.IntFunction;
 import javafx.scene.image.Image;
 import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
@@ -73,9 +79,11 @@ final class FilmFiles extends WindowFiles {
             Span span = Span.of(timeline, shown);
             Runnable back = moment.live().get() ? moment::goLive : () -> moment.seek(shown);
             save(FileKind.FILM, "failover", file -> {
-                tell(Notice.Severity.INFO, text(FileKind.FILM, "drawn", "" + span.frames()));
-                try {
-                    Gif.write(frame -> picture(span.moment(frame)), span.frames(), FRAME_CENTIS, LAST_CENTIS, file);
+                // a file that is there stays until the new one is whole
+                try (TempFolder folder = TempFolder.create()) {
+                    Path draft = folder.path().resolve("film.gif");
+                    Gif.write(new Frames(span), span.frames(), FRAME_CENTIS, LAST_CENTIS, draft);
+                    AtomicFile.publish(file, Files.readAllBytes(draft));
                 } finally {
                     window.onWindowThread(back);
                 }
@@ -83,7 +91,26 @@ final class FilmFiles extends WindowFiles {
         });
     }
 
-    private BufferedImage picture(long micros) {
-        return FramePng.opaque(painter.at(micros));
+    /** Draws frames, and tells how far it is. The user can cancel between two of them. */
+    private final class Frames implements IntFunction<BufferedImage> {
+        private final Span span;
+        private final Notice.Step cancel;
+        private volatile boolean isCancelled;
+        private int drawn;
+
+        Frames(Span span) {
+            this.span = span;
+            cancel = new Notice.Step(text(FileKind.FILM, "cancel"), () -> isCancelled = true);
+        }
+
+        @Override
+        public BufferedImage apply(int frame) {
+            if (isCancelled) {
+                throw new CancellationException();
+            }
+            String progress = text(FileKind.FILM, "drawn", 100 * drawn++ / Gif.requests(span.frames()));
+            window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.INFO, progress, Optional.of(cancel))));
+            return FramePng.opaque(painter.at(span.moment(frame)));
+        }
     }
 }

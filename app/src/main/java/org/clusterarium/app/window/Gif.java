@@ -65,6 +65,11 @@ public final class Gif {
         }
     }
 
+    /** How often {@link #write} asks for a frame. */
+    static int requests(int count) {
+        return count + Math.min(SAMPLES, count);
+    }
+
     private static BufferedImage indexed(BufferedImage frame, IndexColorModel palette) {
         BufferedImage indexed =
                 new BufferedImage(frame.getWidth(), frame.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, palette);

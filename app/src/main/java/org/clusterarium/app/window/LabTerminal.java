@@ -1,20 +1,19 @@
 package org.clusterarium.app.window;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.clusterarium.app.console.LabBorder;
 import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.model.console.ReplyText;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.lesson.TypedCommand;
+import org.clusterarium.model.lesson.TypedLine;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Terminal;
 
@@ -23,9 +22,6 @@ import org.clusterarium.model.watch.Terminal;
  * is done by this program's command line, which knows the same options.
  */
 final class LabTerminal implements Terminal {
-    private static final int MOST_REDIRECTIONS = 5;
-    private static final Pattern REDIRECTION = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d+)");
-
     private final LabBorder border;
     private final Servers servers;
     private final BiFunction<List<String>, Map<String, String>, String> commandLine;
@@ -53,7 +49,7 @@ final class LabTerminal implements Terminal {
             try {
                 printed.complete(run(TypedLine.of(line)).replace("\r", "").stripTrailing());
             } catch (RuntimeException wrong) {
-                printed.completeExceptionally(wrong);
+                printed.completeExceptionally(Failures.cause(wrong));
             }
         });
         return printed;
@@ -66,39 +62,18 @@ final class LabTerminal implements Terminal {
                     .orElse(Map.of());
             return commandLine.apply(line.words(), environment);
         }
-        NodeAddress node = line.server();
-        List<NodeCommand> commands = new ArrayList<>(line.before());
-        commands.add(line.command());
-        StringBuilder text = new StringBuilder();
         border.require(line.command());
-        NodeReply reply = send(node, line, commands);
-        for (int i = 0; i < MOST_REDIRECTIONS && line.follows(); i++) {
-            Matcher elsewhere =
-                    REDIRECTION.matcher(reply instanceof NodeReply.Failure failure ? failure.message() : "");
-            if (!elsewhere.matches()) {
-                break;
-            }
-            node = NodeAddress.of(
-                    elsewhere.group(3).isEmpty() ? node.host() : elsewhere.group(3),
-                    Integer.parseInt(elsewhere.group(4)));
-            text.append("-> Redirected to slot [")
-                    .append(elsewhere.group(2))
-                    .append("] located at ")
-                    .append(node.hostAndPort())
-                    .append('\n');
-            List<NodeCommand> again = new ArrayList<>();
-            if (elsewhere.group(1).equals("ASK")) {
-                again.add(NodeCommand.of("ASKING"));
-            }
-            again.add(line.command());
-            reply = send(node, line, again);
-        }
-        return text + ReplyText.of(reply);
+        return new TypedCommand(line, (node, commands) -> CompletableFuture.completedStage(send(node, line, commands)))
+                .send()
+                .toCompletableFuture()
+                .join();
     }
 
     /** The last reply. */
     private NodeReply send(NodeAddress node, TypedLine line, List<NodeCommand> commands) {
         border.require(node);
-        return servers.send(node, line.login(), commands).getLast();
+        Optional<NodeSecret> login =
+                NodeSecret.given(line.user(), line.password().map(String::toCharArray));
+        return servers.send(node, login, commands).getLast();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.views.lesson.Lesson;
@@ -52,7 +53,7 @@ final class LessonFiles extends WindowFiles {
                 while (file.equals(watched)) {
                     String text = read(file, before);
                     if (!text.equals(before)) {
-                        isGiven |= show(text, !isGiven);
+                        isGiven |= show(file, text, !isGiven);
                         before = text;
                     }
                     Thread.sleep(BETWEEN_LOOKS);
@@ -78,9 +79,9 @@ final class LessonFiles extends WindowFiles {
     }
 
     /** Returns whether it can be given. */
-    private boolean show(String text, boolean isFirst) {
+    private boolean show(Path file, String text, boolean isFirst) {
         try {
-            Lesson lesson = LessonReader.read(text);
+            Lesson lesson = LessonReader.read(text, new LessonFolder(file));
             window.onWindowThread(() -> {
                 if (isFirst) {
                     window.lesson().open(lesson);

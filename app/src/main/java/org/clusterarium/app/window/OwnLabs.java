@@ -31,6 +31,7 @@ import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         Messages texts = running.texts();
         Thread.ofVirtual().name("lab-starter").start(() -> {
             try {
-                LabOptions options = options(wanted);
+                LabOptions options = LabOptions.of(wanted);
                 Function<Messages, String> name = now -> wanted.title().isEmpty() ? name(options, now) : wanted.title();
                 if (wanted.isSimulated()) {
                     int seed = wanted.seed() == 0 ? ThreadLocalRandom.current().nextInt(1, SEEDS) : wanted.seed();
@@ -84,20 +85,6 @@ public final class OwnLabs implements Labs, AutoCloseable {
                 running.tell(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
             }
         });
-    }
-
-    private static LabOptions options(NewLab wanted) {
-        boolean isWatched = wanted.kind() == NewLab.Kind.SENTINELS;
-        LabOptions usual = isWatched ? LabOptions.SENTINELS : LabOptions.DEFAULT;
-        LabOptions options = new LabOptions(
-                wanted.hosts(),
-                wanted.masters(),
-                wanted.replicas(),
-                usual.basePort(),
-                wanted.timeoutMillis(),
-                usual.answerAs(),
-                isWatched ? Math.max(1, wanted.sentinels()) : 0);
-        return wanted.kind() == NewLab.Kind.SERVERS ? options.apart() : options;
     }
 
     static String name(LabOptions options, Messages texts) {
@@ -121,17 +108,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
     @Override
     public Optional<Terminal> terminal(Deployment deployment) {
         if (deployment instanceof VirtualLab simulated) {
-            return Optional.of(new LabTerminal(
-                    new LabBorder(simulated),
-                    (node, login, commands) -> simulated
-                            .gateway()
-                            .sendAll(node, commands)
-                            .toCompletableFuture()
-                            .join(),
-                    (arguments, environment) -> {
-                        throw new IllegalArgumentException(
-                                "What is about a whole cluster needs servers on real sockets: write 'clock: real'");
-                    }));
+            return Optional.of(new VirtualTerminal(simulated));
         }
         return deployment.kind() == DeploymentKind.EMBEDDED_LAB
                 ? deployment.lab().map(this::terminal)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -75,6 +76,9 @@ abstract class WindowFiles {
         Thread.ofVirtual().name("window-file").start(() -> {
             try {
                 task.with(file);
+            } catch (CancellationException wanted) {
+                // its progress may have been told once more
+                window.onWindowThread(window::dismissNotice);
             } catch (IOException | RuntimeException e) {
                 tell(Notice.Severity.WARNING, text(kind, failure, name, reason(e)));
             }

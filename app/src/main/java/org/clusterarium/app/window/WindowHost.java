@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +18,7 @@ import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Alert;
 import javafx.scene.control.ButtonBar;
@@ -196,7 +198,12 @@ final class WindowHost {
         return onWindowThread(() -> {
             window().moment().seek(micros);
             view.renderFrame(0);
-            return stage.getScene().snapshot(null);
+            // it tells how far the film is, which is no part of the film
+            Set<Node> notices = view.lookupAll("#notice");
+            notices.forEach(notice -> notice.setOpacity(0));
+            WritableImage picture = stage.getScene().snapshot(null);
+            notices.forEach(notice -> notice.setOpacity(1));
+            return picture;
         });
     }
 

@@ -22,7 +22,12 @@ public final class Eventually {
 
     /** As {@link #isTrue(String, BooleanSupplier)}, with words that tell what was seen last. */
     public static void isTrue(Supplier<String> what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        isTrue(what, PATIENCE, condition);
+    }
+
+    /** The same for what may take longer than a minute. */
+    public static void isTrue(Supplier<String> what, Duration patience, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + patience.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadline)
                     .as(() -> "waited too long until " + what.get())

@@ -8,8 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javafx.scene.image.WritableImage;
 import javafx.scene.paint.Color;
 import javax.imageio.ImageIO;
@@ -22,6 +25,7 @@ import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.shell.FileAction;
+import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.junit.jupiter.api.Test;
@@ -49,8 +53,7 @@ class FilmFilesTest {
         }
     };
 
-    @Test
-    void whatHappenedSinceTheLastFaultBecomesAFilm() throws Exception {
+    private void watchAKill() {
         window.watch(new RecordedDeployment(new Recording(
                 "a kill",
                 START,
@@ -61,6 +64,33 @@ class FilmFilesTest {
                         new TraceEvent.CoverageChanged(START + 30 * SECOND, 16_384)),
                 List.of())));
         window.moment().seek(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aFilmTellsItsProgressAndLeavesTheOldFileIfItIsCancelled() throws Exception {
+        watchAKill();
+        Path film = Files.writeString(folder.resolve("failover.gif"), "the old film");
+        List<Long> drawn = new CopyOnWriteArrayList<>();
+        // as the window does, it draws between its other tasks
+        new FilmFiles(
+                        window,
+                        dialogs,
+                        micros -> CompletableFuture.supplyAsync(() -> picture(micros, drawn), tasks::add)
+                                .join())
+                .install();
+
+        window.files(FileAction.SAVE_FILM).get().orElseThrow().run();
+        awaitNotice(notice -> notice.filter(told -> told.text().endsWith("50%")).isPresent());
+        window.notice().get().flatMap(Notice::step).orElseThrow().run().run();
+        awaitNotice(Optional::isEmpty);
+
+        assertThat(drawn).hasSize(33);
+        assertThat(film).hasContent("the old film");
+    }
+
+    @Test
+    void whatHappenedSinceTheLastFaultBecomesAFilm() throws Exception {
+        watchAKill();
         List<Long> drawn = new ArrayList<>();
         new FilmFiles(window, dialogs, micros -> picture(micros, drawn)).install();
 
@@ -89,10 +119,12 @@ class FilmFilesTest {
     }
 
     private void awaitNoticeOf(Path file) throws InterruptedException {
-        while (window.notice()
-                .get()
-                .filter(told -> told.text().contains(file.toString()))
-                .isEmpty()) {
+        awaitNotice(notice ->
+                notice.filter(told -> told.text().contains(file.toString())).isPresent());
+    }
+
+    private void awaitNotice(Predicate<Optional<Notice>> wanted) throws InterruptedException {
+        while (!wanted.test(window.notice().get())) {
             Runnable task = tasks.poll(30, TimeUnit.SECONDS);
             assertThat(task).as("a task for the window").isNotNull();
             task.run();

@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.Deployment;
 
 /**
  * Names for nodes in commands that are written before their lab is there: {@code {1}} is {@code ip:port} of the first node, counted host by host, and
@@ -34,6 +35,15 @@ public final class NodeReferences {
             String line, List<LabNode> nodes, DeploymentSnapshot now, Optional<NodeAddress> started) {
         Matcher names = REFERENCE.matcher(line);
         return names.replaceAll(name -> Matcher.quoteReplacement(value(name, nodes, now, started)));
+    }
+
+    /** The same before the line is typed. It stays as it is if it names a node that a step before will start. */
+    public static String preview(String line, Deployment lab, Optional<NodeAddress> started) {
+        try {
+            return resolve(line, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started);
+        } catch (IllegalArgumentException notYet) {
+            return line;
+        }
     }
 
     private static String value(

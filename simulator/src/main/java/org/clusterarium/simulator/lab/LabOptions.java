@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import java.util.List;
 import java.util.Objects;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.model.watch.NewLab;
 
 /**
  * Shape of an {@link EmbeddedLab}.
@@ -79,6 +80,25 @@ public record LabOptions(
         require(
                 ServerVersion.of(answerAs) != null,
                 "nodes can answer as " + String.join(", ", ServerVersion.labels()) + ", not as " + answerAs);
+    }
+
+    /**
+     * The lab that a user or a lesson asks for.
+     *
+     * @throws IllegalArgumentException naming the option that is out of its range
+     */
+    public static LabOptions of(NewLab wanted) {
+        boolean isWatched = wanted.kind() == NewLab.Kind.SENTINELS;
+        LabOptions usual = isWatched ? SENTINELS : DEFAULT;
+        return new LabOptions(
+                wanted.hosts(),
+                wanted.masters(),
+                wanted.replicas(),
+                usual.basePort(),
+                wanted.timeoutMillis(),
+                usual.answerAs(),
+                isWatched ? Math.max(1, wanted.sentinels()) : 0,
+                wanted.kind() != NewLab.Kind.SERVERS);
     }
 
     private static void require(boolean condition, String complaint) {

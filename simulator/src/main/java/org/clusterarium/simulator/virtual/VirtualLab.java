@@ -219,6 +219,11 @@ public final class VirtualLab implements Deployment, Lab {
         return run.operator();
     }
 
+    /** Does something when so much virtual time has gone by; between two events only. */
+    void after(long micros, Runnable work) {
+        simulation.after(micros, work);
+    }
+
     /** For questions that change nothing: the simulation does what it would do without them. */
     public ClusterGateway onlooker() {
         return onlooker;

@@ -104,6 +104,13 @@ interface VirtualSetup {
 
         @Override
         public boolean form(Simulation simulation, long limitMicros) {
+            if (!options.isFormed()) {
+                simulation.nodes().forEach(simulation::boot);
+                return simulation.runUntil(
+                        () -> simulation.nodes().stream()
+                                .allMatch(node -> node.id().isPresent()),
+                        limitMicros);
+            }
             return SimulatedCluster.over(simulation, options.replicas()).form(limitMicros);
         }
 

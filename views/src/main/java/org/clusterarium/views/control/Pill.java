@@ -13,15 +13,16 @@ public final class Pill extends Label {
         INFO("info"),
         MUTED("muted");
 
-        private final PseudoClass pseudoClass;
+        /** No class of the toolkit: web pages use texts that have tones. */
+        private final String name;
 
         Tone(String name) {
-            this.pseudoClass = PseudoClass.getPseudoClass(name);
+            this.name = name;
         }
 
         /** The pseudo-class of this tone, to use on any node. */
         public PseudoClass pseudoClass() {
-            return pseudoClass;
+            return PseudoClass.getPseudoClass(name);
         }
     }
 

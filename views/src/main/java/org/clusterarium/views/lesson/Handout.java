@@ -5,17 +5,9 @@ import java.util.List;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.Quantities;
-import org.commonmark.node.Node;
-import org.commonmark.renderer.html.HtmlRenderer;
 
 /** A lesson as one HTML file for those who were there: all pages, the right answers, what the experiments led to, and a picture. */
 final class Handout {
-    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
-            .extensions(LessonReader.EXTENSIONS)
-            .escapeHtml(true)
-            .sanitizeUrls(true)
-            .build();
     private static final String STYLE =
             "body{font:16px/1.5 sans-serif;max-width:46em;margin:2em auto;padding:0 1em;color:#1f2328}"
                     + "h1{font-size:1.8em}h2{margin-top:1.8em}pre{background:#f3f4f6;padding:.8em;border-radius:6px}"
@@ -23,13 +15,11 @@ final class Handout {
                     + "h2,pre,img,.happened{break-inside:avoid}";
 
     private final Messages texts;
-    private final Quantities quantities;
     private final StringBuilder html = new StringBuilder();
 
     /** @param texts of the bundle {@code Lesson} */
     Handout(Messages texts) {
         this.texts = texts;
-        quantities = new Quantities(texts.locale());
     }
 
     /** What one page led to. */
@@ -64,7 +54,7 @@ final class Handout {
 
     private void block(Lesson.Block block) {
         switch (block) {
-            case Lesson.Prose prose -> prose(prose.markdown());
+            case Lesson.Prose prose -> html.append(prose.html());
             case Lesson.Question question -> {
                 html.append("<ul>\n");
                 for (Lesson.Choice choice : question.choices()) {
@@ -80,13 +70,9 @@ final class Handout {
         }
     }
 
-    private void prose(Node part) {
-        html.append(RENDERER.render(part));
-    }
-
     private void happened(ExperimentRun.Result result) {
         html.append("<div class=\"happened\">\n");
-        OutcomeView.sentences(result, texts, quantities).forEach(sentence -> element("p", sentence));
+        new ExperimentWords(texts.locale()).outcome(result).forEach(sentence -> element("p", sentence));
         html.append("</div>\n");
     }
 

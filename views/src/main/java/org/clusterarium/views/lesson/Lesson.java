@@ -35,7 +35,12 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
     public sealed interface Block {}
 
     /** @param markdown a paragraph, a list, or something to type */
-    public record Prose(Node markdown) implements Block {}
+    public record Prose(Node markdown) implements Block {
+        /** Safe to put into a page: it has no scripts, and loads nothing. */
+        public String html() {
+            return ProseHtml.of(markdown);
+        }
+    }
 
     /** One of the choices is right. */
     public record Question(List<Choice> choices) implements Block {
@@ -46,5 +51,6 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
 
     public record Choice(String text, boolean isRight) {}
 
-    public record Trial(Experiment experiment) implements Block {}
+    /** @param text its lines, as they stand in the lesson */
+    public record Trial(Experiment experiment, String text) implements Block {}
 }

@@ -18,9 +18,11 @@ import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
+import org.commonmark.node.CustomNode;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.Image;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.SourceSpan;
@@ -37,6 +39,7 @@ public final class LessonReader {
 
     private static final Parser PARSER = Parser.builder()
             .extensions(EXTENSIONS)
+            .customInlineContentParserFactory(new FormulaNode.Finder())
             .includeSourceSpans(IncludeSourceSpans.BLOCKS)
             .build();
     private static final Pattern CHOICE = Pattern.compile("\\[\\(([ xX])\\)]\\s+(.+)");
@@ -45,6 +48,7 @@ public final class LessonReader {
             List.of("minutes", "lab", "clock", "hosts", "masters", "replicas", "sentinels", "timeout", "seed");
 
     private final List<String> lines;
+    private final ImageEmbedder images;
     private final Map<String, String> settings = new TreeMap<>();
     private final List<Page> pages = new ArrayList<>();
     private final List<Block> blocks = new ArrayList<>();
@@ -52,14 +56,20 @@ public final class LessonReader {
     private String page = "";
     private int settingsLine = 1;
 
-    private LessonReader(String text) {
+    private LessonReader(String text, LessonImages folder) {
+        images = new ImageEmbedder(folder);
         lines = text.lines().toList();
     }
 
-    /** @throws ExperimentProblem with the line that is wrong */
+    /** Reads a lesson without images. */
     public static Lesson read(String source) {
+        return read(source, LessonImages.NONE);
+    }
+
+    /** @throws ExperimentProblem with the line that is wrong */
+    public static Lesson read(String source, LessonImages folder) {
         String text = PlainText.lines(source);
-        LessonReader reader = new LessonReader(text);
+        LessonReader reader = new LessonReader(text, folder);
         for (Node node = PARSER.parse(text).getFirstChild(); node != null; node = node.getNext()) {
             reader.take(node);
         }
@@ -76,10 +86,29 @@ public final class LessonReader {
             }
             case FencedCodeBlock code
             when EXPERIMENT.equals(code.getInfo()) ->
-                blocks.add(new Lesson.Trial(Experiment.read(code.getLiteral(), line(code) + 1)));
+                blocks.add(new Lesson.Trial(Experiment.read(code.getLiteral(), line(code) + 1), code.getLiteral()));
             case Paragraph paragraph
             when CHOICE.matcher(lines.get(line(paragraph) - 1)).find() -> blocks.add(question(paragraph));
-            default -> blocks.add(new Lesson.Prose(node));
+            default -> {
+                prepare(node, line(node));
+                blocks.add(new Lesson.Prose(node));
+            }
+        }
+    }
+
+    /** Embeds images and checks formulas now, so that the author learns the line of a mistake. */
+    private void prepare(Node node, int line) {
+        try {
+            if (node instanceof Image image) {
+                image.setDestination(images.embed(image.getDestination()));
+            } else if (node instanceof FormulaNode formula) {
+                formula.formula();
+            }
+        } catch (IllegalArgumentException wrong) {
+            throw new ExperimentProblem(line, String.valueOf(wrong.getMessage()));
+        }
+        for (Node part = node.getFirstChild(); part != null; part = part.getNext()) {
+            prepare(part, part.getSourceSpans().isEmpty() ? line : line(part));
         }
     }
 
@@ -169,12 +198,20 @@ public final class LessonReader {
         return Integer.parseInt(value);
     }
 
-    private static String plain(Node node) {
+    /** Formulas stay as they were written. */
+    static String plain(Node node) {
         StringBuilder text = new StringBuilder();
         node.accept(new AbstractVisitor() {
             @Override
             public void visit(Text part) {
                 text.append(part.getLiteral());
+            }
+
+            @Override
+            public void visit(CustomNode part) {
+                if (part instanceof FormulaNode formula) {
+                    text.append(formula.tex());
+                }
             }
 
             @Override

@@ -244,26 +244,14 @@ public final class LessonView extends VBox {
         return box;
     }
 
-    /** What a running experiment waits for, and a way on if that never comes. While a question is open, only the number of the step is told. */
+    /** What a running experiment waits for, and a way on if that never comes. */
     private HBox waiting(Experiment experiment, ExperimentRun run) {
-        String step = viewModel.isAsking()
-                ? texts.get("waits.step", run.done() + 1, experiment.steps().size())
-                : run.waitsFor().map(this::waitsFor).orElse("");
-        Label label = line(texts.get("running") + " " + step);
+        Label label = line(new ExperimentWords(texts.locale()).waiting(experiment, run, viewModel.isAsking()));
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
         HBox row = new HBox(label, button("skip", () -> viewModel.skip(experiment)));
         row.getStyleClass().add("lesson-row");
         return row;
-    }
-
-    private String waitsFor(Experiment.Step step) {
-        return switch (step) {
-            case Experiment.Until until ->
-                texts.get("waits." + until.condition().name());
-            case Experiment.Wait wait -> texts.get("waits", quantities.roughSeconds(wait.micros()));
-            default -> "";
-        };
     }
 
     private static Label line(String text) {

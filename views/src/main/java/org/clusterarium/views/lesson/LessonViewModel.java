@@ -265,17 +265,8 @@ public final class LessonViewModel {
         return lab.stream()
                 .flatMap(own -> experiment.steps().stream()
                         .filter(Experiment.Type.class::isInstance)
-                        .map(step -> resolved(((Experiment.Type) step).line(), own, started)))
+                        .map(step -> NodeReferences.preview(((Experiment.Type) step).line(), own, started)))
                 .toList();
-    }
-
-    /** A node that a step before will start has no address yet. */
-    private static String resolved(String line, Deployment lab, Optional<NodeAddress> started) {
-        try {
-            return NodeReferences.resolve(line, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started);
-        } catch (IllegalArgumentException notYet) {
-            return line;
-        }
     }
 
     /** What an experiment has led to so far; empty before it begins. */

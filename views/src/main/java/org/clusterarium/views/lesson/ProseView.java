@@ -2,7 +2,12 @@ package org.clusterarium.views.lesson;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.WeakHashMap;
+import javafx.beans.binding.Bindings;
 import javafx.scene.control.Label;
+import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -10,11 +15,13 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import org.clusterarium.views.formula.FormulaView;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableHead;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.BulletList;
 import org.commonmark.node.Code;
+import org.commonmark.node.CustomNode;
 import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.HardLineBreak;
@@ -25,9 +32,11 @@ import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.StrongEmphasis;
 
-/** Markdown as controls: paragraphs, lists, and commands to type. */
+/** Markdown as controls: paragraphs, lists, tables, images, formulas, and commands to type. */
 final class ProseView extends VBox {
     private static final String TEXT = "lesson-text";
+    /** A page is drawn anew with each vote. On the window's thread. */
+    private static final Map<org.commonmark.node.Image, Image> DECODED = new WeakHashMap<>();
 
     ProseView(Node node) {
         getStyleClass().add("lesson-prose");
@@ -112,6 +121,37 @@ final class ProseView extends VBox {
         @Override
         public void visit(org.commonmark.node.Text text) {
             add(text.getLiteral());
+        }
+
+        @Override
+        public void visit(org.commonmark.node.Image image) {
+            Image decoded = DECODED.computeIfAbsent(image, first -> new Image(first.getDestination()));
+            String description = LessonReader.plain(image);
+            if (decoded.isError()) {
+                add(description);
+                return;
+            }
+            ImageView view = new ImageView(decoded);
+            view.setPreserveRatio(true);
+            view.setAccessibleText(description);
+            view.fitWidthProperty().bind(Bindings.max(1, Bindings.min(decoded.getWidth(), flow.widthProperty())));
+            flow.setMinWidth(0);
+            flow.getChildren().add(view);
+        }
+
+        @Override
+        public void visit(CustomNode node) {
+            if (node instanceof FormulaNode formula) {
+                FormulaView view = new FormulaView(formula.formula(), formula.tex());
+                view.getStyleClass().add(TEXT);
+                if (formula.isAlone()) {
+                    view.prefWidthProperty().bind(flow.widthProperty());
+                    flow.setMinWidth(0);
+                }
+                flow.getChildren().add(view);
+            } else {
+                visitChildren(node);
+            }
         }
 
         @Override

@@ -39,6 +39,7 @@ import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.workload.ProbeOptions;
 import org.clusterarium.simulator.workload.ProbeWorkload;
+import org.clusterarium.simulator.workload.WriteCheck;
 
 /**
  * An embedded lab that is being watched: its nodes, the same gateway and poller that a remote cluster would get, and the probe workload.

@@ -19,6 +19,7 @@ import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.LabClock;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.simulator.workload.WriteCheck;
 import org.slf4j.LoggerFactory;
 
 /**

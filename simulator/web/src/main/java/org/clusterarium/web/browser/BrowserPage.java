@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualRun;
+import org.clusterarium.views.lesson.ExperimentWords;
 import org.clusterarium.views.words.Messages;
 import org.teavm.jso.JSExport;
 
@@ -13,6 +14,9 @@ public final class BrowserPage {
     private static final double SECOND = 1e6;
     /** Holds the lab that is open. */
     private static final List<PageLab> OPEN = new ArrayList<>();
+
+    /** Those of a lesson, in the order in which they were begun. */
+    private static final List<PageExperiment> EXPERIMENTS = new ArrayList<>();
 
     private BrowserPage() {}
 
@@ -23,6 +27,7 @@ public final class BrowserPage {
     public static void open(String scenario) {
         PageLab lab = new PageLab(scenario);
         OPEN.clear();
+        EXPERIMENTS.clear();
         OPEN.add(lab);
     }
 
@@ -62,6 +67,37 @@ public final class BrowserPage {
         lab().act(what, host, (long) at);
     }
 
+    /** Begins an experiment, written as in lessons; returns its number. */
+    @JSExport
+    public static int begin(String text) {
+        EXPERIMENTS.add(lab().begin(text));
+        return EXPERIMENTS.size() - 1;
+    }
+
+    /** Goes on with an experiment that waits for something. */
+    @JSExport
+    public static void skip(int number) {
+        EXPERIMENTS.get(number).skip();
+    }
+
+    /** What an experiment waits for, has printed and has led to, as JSON. */
+    @JSExport
+    public static String experiment(int number, String language, boolean isAsking) {
+        return EXPERIMENTS.get(number).json(locale(language), isAsking);
+    }
+
+    /** The commands of an experiment, as JSON. */
+    @JSExport
+    public static String commands(String text) {
+        return lab().commands(text);
+    }
+
+    /** What happens at a moment and what it waits for, as JSON. */
+    @JSExport
+    public static String sentence(double at, String language) {
+        return lab().sentence((long) at, locale(language));
+    }
+
     /** Hosts and nodes as JSON. */
     @JSExport
     public static String picture(double at) {
@@ -93,6 +129,13 @@ public final class BrowserPage {
     @JSExport
     public static String text(String key, String language, String facts) {
         return Messages.of(BrowserPage.class, "Page", locale(language)).get(key, (Object[]) facts.split("\n", -1));
+    }
+
+    /** The same for the texts around a lesson, which are those of the window. */
+    @JSExport
+    public static String lessonText(String key, String language, String facts) {
+        return Messages.of(ExperimentWords.class, "Lesson", locale(language))
+                .get(key, (Object[]) facts.split("\n", -1));
     }
 
     /** The hash by which two runs are compared, as {@code clusterarium sim replay} prints it. */

@@ -3,6 +3,7 @@ package org.clusterarium.web.browser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.ShardHistory;
@@ -13,6 +14,8 @@ import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.chaos.MomentSentence;
+import org.clusterarium.views.chaos.MomentWriter;
 
 /** The lab of a page. Times are microseconds since it was opened. */
 final class PageLab {
@@ -22,6 +25,7 @@ final class PageLab {
     private final long timeoutMillis;
     private VirtualLab lab;
     private ShardHistory shards;
+    private Optional<PageExperiment> experiment = Optional.empty();
 
     PageLab(String scenario) {
         lab = VirtualLab.form(new VirtualLab.Options(NAME, ScenarioText.read(scenario)));
@@ -49,7 +53,39 @@ final class PageLab {
     /** Lets time go by, at most until something happens that is no message. */
     void run(long micros) {
         long turns = lab.timeline().turns();
-        lab.runTowards(watched -> watched.timeline().turns() != turns, micros);
+        DeploymentSnapshot seen = lab.latest();
+        Optional<PageExperiment> running = experiment.filter(PageExperiment::isRunning);
+        lab.runTowards(watched -> watched.timeline().turns() != turns || running.isPresent() && isNewer(seen), micros);
+        if (isNewer(seen)) {
+            running.ifPresent(PageExperiment::advance);
+        }
+    }
+
+    private boolean isNewer(DeploymentSnapshot seen) {
+        return lab.latest().timeMicros() > seen.timeMicros();
+    }
+
+    /** Begins an experiment of a lesson now; time must go by for it to go on. */
+    PageExperiment begin(String text) {
+        PageExperiment begun = new PageExperiment(text, lab);
+        experiment = Optional.of(begun);
+        begun.advance();
+        return begun;
+    }
+
+    String commands(String text) {
+        return PageExperiment.commands(text, lab);
+    }
+
+    /** The sentence that the window shows under its picture. */
+    String sentence(long at, Locale language) {
+        MomentSentence sentence = new MomentWriter(language).write(lab.timeline(), startMicros + at);
+        return new JsonText()
+                .begin('{')
+                .put("text", sentence.now())
+                .put("why", sentence.next())
+                .end('}')
+                .toString();
     }
 
     /** How often something happened: while it is the same, the story is the same. */

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -22,6 +24,7 @@ final class PageMoment {
     private final DeploymentSnapshot snapshot;
     private final ShardNumbering shards;
     private final Set<String> cutOff;
+    private final RivalOwners rivals;
     private final Map<NodeId, ProcessState> states = new HashMap<>();
     private final Map<NodeId, NodeId> masters = new HashMap<>();
     private final Map<NodeId, SlotSet> slots = new HashMap<>();
@@ -29,6 +32,7 @@ final class PageMoment {
     PageMoment(Timeline timeline, ShardNumbering shards, long atMicros) {
         snapshot = timeline.snapshotAt(atMicros);
         this.shards = shards;
+        rivals = RivalOwners.of(snapshot);
         cutOff = LastingFaults.at(timeline, atMicros).cutOff();
         for (ClusterNode node : snapshot.topology().nodes()) {
             node.masterId().ifPresent(master -> masters.put(node.id(), master));
@@ -123,7 +127,9 @@ final class PageMoment {
 
     private void write(JsonText json, ClusterNode node, NodeNames names) {
         NodeId master = masters.get(node.id());
-        SlotSet owned = slots.getOrDefault(node.id(), SlotSet.EMPTY);
+        SlotSet disputed = rivals.slots().getOrDefault(node.id(), SlotSet.EMPTY);
+        SlotSet owned = slots.getOrDefault(node.id(), SlotSet.EMPTY).plus(master == null ? disputed : SlotSet.EMPTY);
+        NodeStatus status = snapshot.nodes().get(node.id());
         json.begin('{')
                 .put("id", node.id().toString())
                 .put("name", names.of(node.id()))
@@ -131,6 +137,8 @@ final class PageMoment {
                 .put("shard", shards.of(node.id()))
                 .put("master", master == null)
                 .put("of", master == null ? "" : names.of(master))
+                .put("epoch", node.configEpoch())
+                .put("apart", master != null && !node.isMaster() && status != null && !status.masterLinkUp())
                 .put("up", isRunning(node.id()))
                 .put("paused", states.get(node.id()) == ProcessState.PAUSED)
                 .put(

@@ -21,8 +21,13 @@ import org.clusterarium.web.jdk.Tables;
 /** The project's classes as TeaVM can compile them, with the tables that stand in for reflection. */
 final class BrowserClasses {
     private static final List<Class<?>> READ_AS_TEXT = List.of(Fault.class, Scenario.class, TraceEvent.class);
-    private static final List<String> TEXTS =
-            List.of("org.clusterarium.views.words.Fault", "org.clusterarium.web.browser.Page");
+    private static final List<String> TEXTS = List.of(
+            "org.clusterarium.views.words.Fault",
+            "org.clusterarium.views.words.Finding",
+            "org.clusterarium.views.chaos.Chaos",
+            "org.clusterarium.views.sentinel.Sentinel",
+            "org.clusterarium.views.lesson.Lesson",
+            "org.clusterarium.web.browser.Page");
 
     private BrowserClasses() {}
 

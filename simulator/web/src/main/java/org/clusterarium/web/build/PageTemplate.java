@@ -34,10 +34,10 @@ final class PageTemplate {
 
     private String page(String kind, String runtime, Path code) throws IOException {
         return source("page.html")
-                .replace("/*STYLE*/", source("page.css"))
+                .replace("/*STYLE*/", source("page.css") + source("lesson.css"))
                 .replace("/*RUNTIME*/", runtime)
                 .replace("/*KIND*/", kind)
-                .replace("/*SCRIPT*/", source("picture.js") + source("page.js"))
+                .replace("/*SCRIPT*/", source("picture.js") + source("lesson.js") + source("page.js"))
                 .replace("/*CODE*/", packed(Files.readAllBytes(code)));
     }
 

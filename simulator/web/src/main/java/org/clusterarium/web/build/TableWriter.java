@@ -143,6 +143,8 @@ final class TableWriter {
         for (char letter : text.toCharArray()) {
             switch (letter) {
                 case '"', '\\' -> quoted.append('\\').append(letter);
+                // the compiler would turn the usual escape into the end of the line
+                case '\n' -> quoted.append("\\n");
                 default -> {
                     if (letter < ' ' || letter > '~') {
                         quoted.append("\\u%04x".formatted((int) letter));

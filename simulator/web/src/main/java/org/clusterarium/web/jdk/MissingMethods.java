@@ -1,5 +1,6 @@
 package org.clusterarium.web.jdk;
 
+import java.util.LinkedHashSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -82,6 +83,11 @@ public final class MissingMethods {
 
     public static <T> Stream<T> ofNullable(@Nullable T value) {
         return value == null ? Stream.empty() : Stream.of(value);
+    }
+
+    /** That of TeaVM forgets what it has seen if a later step, such as {@code flatMap}, takes the elements one by one. */
+    public static <T> Stream<T> distinct(Stream<T> stream) {
+        return new LinkedHashSet<>(stream.toList()).stream();
     }
 
     public static void log(System.Logger logger, System.Logger.Level level, String text, Object... arguments) {

@@ -1,4 +1,4 @@
-package org.clusterarium.app.session.lab;
+package org.clusterarium.simulator.workload;
 
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -11,7 +11,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Decides when acknowledged writes are looked for: once after each fault, when the cluster has been whole for a moment. */
-final class WriteCheck {
+public final class WriteCheck {
     private static final long CALM_MICROS = 500_000;
 
     private final Supplier<CompletionStage<ProbeReport>> verify;
@@ -19,12 +19,12 @@ final class WriteCheck {
     private volatile long checkedMicros;
     private long wholeSinceMicros = Long.MAX_VALUE;
 
-    WriteCheck(Supplier<CompletionStage<ProbeReport>> verify) {
+    public WriteCheck(Supplier<CompletionStage<ProbeReport>> verify) {
         this.verify = verify;
     }
 
     /** Looks at the newest snapshot; starts a check if it is time. Always called by the same thread; never blocks. */
-    void consider(DeploymentSnapshot snapshot, Timeline timeline) {
+    public void consider(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
         wholeSinceMicros = Wholeness.isWhole(snapshot) ? Math.min(wholeSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = lastFault(timeline, checkedMicros);

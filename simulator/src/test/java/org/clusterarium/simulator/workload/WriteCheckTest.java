@@ -1,4 +1,4 @@
-package org.clusterarium.app.session.lab;
+package org.clusterarium.simulator.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,9 @@
-package org.clusterarium.app.window;
+package org.clusterarium.model.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.model.topology.NodeAddress;
@@ -15,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param words of the command; for a command about a whole cluster, the arguments of this program
  * @param options of {@code redis-cli}, each with its value or without one
  */
-record TypedLine(List<String> words, Map<String, String> options, boolean isAboutCluster) {
+public record TypedLine(List<String> words, Map<String, String> options, boolean isAboutCluster) {
     private static final List<String> WITH_VALUE = List.of("-h", "-p", "-a", "--pass", "--user", "-n");
     private static final List<String> ALONE = List.of("-c", "--no-auth-warning", "--raw");
     /** The user is not asked again: the line stands in a lesson. */
@@ -23,7 +22,7 @@ record TypedLine(List<String> words, Map<String, String> options, boolean isAbou
             List.of("create", "fix", "reshard", "rebalance", "add-node", "del-node", "remove-node", "import");
 
     /** @throws IllegalArgumentException if it is no line that can be carried out here */
-    static TypedLine of(String line) {
+    public static TypedLine of(String line) {
         List<String> words = new ArrayList<>(QuotedWords.of(line));
         if (words.removeFirst().equals("clusterarium")) {
             if (words.isEmpty() || !List.of("cluster", "sentinel").contains(words.getFirst())) {
@@ -77,12 +76,13 @@ record TypedLine(List<String> words, Map<String, String> options, boolean isAbou
                 options.getOrDefault("-h", "127.0.0.1"), Integer.parseInt(options.getOrDefault("-p", "6379")));
     }
 
-    Optional<String> password() {
+    public Optional<String> password() {
         return Optional.ofNullable(options.get("-a")).or(() -> Optional.ofNullable(options.get("--pass")));
     }
 
-    Optional<NodeSecret> login() {
-        return NodeSecret.given(options.getOrDefault("--user", ""), password().map(String::toCharArray));
+    /** Empty for the default user. */
+    public String user() {
+        return options.getOrDefault("--user", "");
     }
 
     /** Whether the command goes where the cluster sends it. */
@@ -95,7 +95,7 @@ record TypedLine(List<String> words, Map<String, String> options, boolean isAbou
         return options.containsKey("-n") ? List.of(NodeCommand.of("SELECT", options.get("-n"))) : List.of();
     }
 
-    NodeCommand command() {
+    public NodeCommand command() {
         return NodeCommand.of(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
     }
 }

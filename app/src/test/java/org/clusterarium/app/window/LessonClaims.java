@@ -1,0 +1,255 @@
+package org.clusterarium.app.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.lesson.ExperimentRun.Result;
+import org.clusterarium.testservers.TestServer;
+import org.clusterarium.views.lesson.Lesson;
+import org.clusterarium.views.lesson.LessonCatalog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What the experiments of each lesson must lead to, so that its answers are true. The same claims are tested in labs and on real servers. */
+@Execution(ExecutionMode.CONCURRENT)
+abstract class LessonClaims {
+    private final List<Result> noted = new ArrayList<>();
+    private final List<String> printed = new ArrayList<>();
+    private final List<DeploymentSnapshot> after = new ArrayList<>();
+
+    /** Empty in a lab. */
+    abstract Optional<TestServer> server();
+
+    /** Carries out the experiments, and calls {@link #note} after each. */
+    abstract void play(Lesson lesson, List<Experiment> experiments);
+
+    final void note(Result result, ExperimentRun run, DeploymentSnapshot now) {
+        noted.add(result);
+        run.typed().forEach(one -> printed.add(one.output()));
+        after.add(now);
+    }
+
+    /** What each experiment led to, in order. */
+    private List<Result> give(String id) {
+        Lesson lesson = LessonCatalog.lesson(id, Locale.ENGLISH);
+        play(
+                lesson,
+                lesson.pages().stream()
+                        .flatMap(page -> page.blocks().stream())
+                        .filter(Lesson.Trial.class::isInstance)
+                        .map(block -> ((Lesson.Trial) block).experiment())
+                        .toList());
+        return noted;
+    }
+
+    /** The number of the host of each master that answers after an experiment: host01 has the address ….11. */
+    private List<Integer> masters(int experiment) {
+        DeploymentSnapshot now = after.get(experiment);
+        return now.topology().masters().stream()
+                .filter(master -> now.answers(master.id()))
+                .map(master -> Integer.parseInt(master.address().host().replaceAll(".*\\.1", "")))
+                .toList();
+    }
+
+    @Test
+    void aDeadHostCostsSomeSeconds() {
+        List<Result> results = give("a-host-dies");
+
+        assertThat(results.getFirst().outageMicros()).isBetween(2_000_000L, 8_000_000L);
+        assertThat(results.getLast().lost()).isPresent();
+        assertThat(masters(1)).hasSize(3).doesNotContain(2);
+    }
+
+    @Test
+    void aShortPauseIsForgivenAndALongOneIsNot() {
+        List<Result> results = give("false-alarm");
+
+        assertThat(results.getFirst().outageMicros()).isLessThan(2_500_000);
+        assertThat(results.getLast().outageMicros()).isGreaterThan(3_000_000);
+        assertThat(masters(0)).containsExactlyInAnyOrder(1, 2, 3);
+        assertThat(masters(1)).hasSize(3).doesNotContain(2);
+    }
+
+    @Test
+    void whatWasOnItsWayToTheReplicaIsLost() {
+        List<Result> results = give("far-away");
+
+        assertThat(results.getFirst().lost().orElseThrow()).isBetween(1L, 1_000L);
+    }
+
+    @Test
+    void withoutAMajorityNothingTakesOver() {
+        List<Result> results = give("why-three-hosts");
+
+        assertThat(results.getFirst().outageMicros()).isGreaterThan(15_000_000L);
+        // a second of writes was not on the disk yet
+        assertThat(results.getLast().lost().orElseThrow()).isLessThan(1_100);
+        assertThat(masters(0)).containsExactly(2);
+    }
+
+    @Test
+    void theHigherEpochWins() {
+        List<Result> results = give("who-is-right");
+
+        assertThat(results.getFirst().outageMicros()).isBetween(2_000_000L, 8_000_000L);
+        // only one master of the slots is left, or what was lost would not be known
+        assertThat(results.getFirst().lost()).isPresent();
+        assertThat(masters(0)).hasSize(3).doesNotContain(1);
+    }
+
+    @Test
+    void withoutOneThirdOfTheSlotsNothingIsWritten() {
+        List<Result> results = give("one-gap");
+
+        assertThat(results.getFirst().outageMicros()).isGreaterThan(10_000_000L);
+        assertThat(results.getLast().lost()).isPresent();
+        assertThat(results.getFirst().isEverywhere()).isTrue();
+        assertThat(masters(1)).containsExactlyInAnyOrder(1, 2, 3);
+    }
+
+    @Test
+    void aMinorityLosesWhatItAcknowledged() {
+        List<Result> results = give("split-brain");
+
+        assertThat(results.getLast().lost().orElseThrow()).isPositive();
+        assertThat(RivalOwners.of(after.getFirst()).slots()).hasSize(2);
+        assertThat(masters(1)).hasSize(3).doesNotContain(1);
+    }
+
+    @Test
+    void writesAreDownForAboutTheNodeTimeout() {
+        List<Result> results = give("how-long");
+
+        assertThat(results.getFirst().outageMicros()).isBetween(15_000_000L, 25_000_000L);
+    }
+
+    @Test
+    void anEmptyMasterEmptiesItsReplica() {
+        List<Result> results = give("came-back-empty");
+
+        assertThat(results.getFirst().outageMicros()).isLessThan(5_000_000L);
+        assertThat(results.getFirst().lost().orElseThrow()).isGreaterThan(100);
+        assertThat(masters(0)).containsExactlyInAnyOrder(1, 2, 3);
+    }
+
+    @Test
+    void oneOfTwoReplicasTakesOver() {
+        List<Result> results = give("which-replica");
+
+        assertThat(results.getFirst().outageMicros()).isBetween(2_000_000L, 8_000_000L);
+        assertThat(results.getLast().lost()).isPresent();
+        assertThat(masters(1)).hasSize(3).doesNotContain(1);
+    }
+
+    @Test
+    void oneSentinelOfThreeReplacesNobody() {
+        List<Result> results = give("one-sentinel-left");
+
+        assertThat(results).hasSize(3);
+        assertThat(results.get(0).outageMicros()).isLessThan(2_000_000L);
+        assertThat(results.get(1).outageMicros()).isGreaterThan(12_000_000L);
+        assertThat(masters(1)).isEmpty();
+    }
+
+    @Test
+    void sentinelsReplaceTheirMaster() {
+        List<Result> results = give("sentinels-vote");
+
+        assertThat(results.getFirst().outageMicros()).isBetween(1_000_000L, 20_000_000L);
+        assertThat(masters(1)).hasSize(1).doesNotContain(1);
+    }
+
+    @Test
+    void oneCommandMakesACluster() {
+        give("one-command");
+
+        assertThat(printed.get(0)).contains("cluster_state:fail");
+        assertThat(printed.get(2)).isEqualTo("(integer) 12182");
+        assertThat(printed.get(3)).startsWith("(error) MOVED 12182 ");
+        // the real redis-cli tells of redirections only at its own prompt
+        assertThat(printed.get(4))
+                .startsWith(server().isEmpty() ? "-> Redirected to slot [12182]" : "OK")
+                .endsWith("OK");
+    }
+
+    @Test
+    void aClusterIsMadeByHand() {
+        List<Result> results = give("by-hand");
+
+        assertThat(printed.get(5).lines()).hasSize(6);
+        assertThat(printed.get(9)).contains("cluster_state:ok", "cluster_size:3");
+        assertThat(results.getLast().outageMicros()).isPositive();
+    }
+
+    @Test
+    void aClusterSurvivesTheRestartOfAllItsHosts() {
+        List<Result> results = give("restart-everything");
+
+        assertThat(results).hasSize(3);
+        assertThat(results.getLast().lost().orElseThrow()).isLessThan(2_000);
+    }
+
+    @Test
+    void aReplicaWithoutThePasswordOfItsMasterStaysAway() {
+        give("password-later");
+
+        assertThat(printed.get(1)).startsWith("(error) NOAUTH");
+        assertThat(printed.get(2)).contains("connected_slaves:1");
+        assertThat(printed.get(4)).contains("connected_slaves:0");
+        assertThat(printed.getLast()).contains("connected_slaves:1");
+    }
+
+    @Test
+    void aServerComesAndGoes() {
+        give("grow-and-shrink");
+
+        assertThat(printed.get(2)).as(() -> String.join("\n\n", printed)).contains("4096 slots");
+        assertThat(printed).noneMatch(text -> text.contains("(error)") || text.contains("ERR"));
+        assertThat(masters(2)).hasSize(3);
+    }
+
+    @Test
+    void aSlotMovesWhileClientsWrite() {
+        give("moved-and-ask");
+
+        assertThat(printed.get(1)).startsWith("(error) MOVED 12182 ");
+        assertThat(printed.subList(4, 6))
+                .satisfiesExactly(
+                        there -> assertThat(there).isEqualTo("bar"),
+                        asked -> assertThat(asked).startsWith("(error) ASK 12182 "));
+        assertThat(printed.get(6)).contains("foo");
+        assertThat(printed.get(8)).doesNotContain("foo");
+        assertThat(printed.get(9)).startsWith("(error) ASK 12182 ");
+        assertThat(printed.get(10)).endsWith("bar");
+        assertThat(printed.get(13)).startsWith("(error) MOVED 12182 ");
+        assertThat(printed.getLast()).isEqualTo("bar");
+    }
+
+    @Test
+    void oneFullDiskAndOneDeadHostStopEverything() {
+        List<Result> results = give("full-disk");
+
+        assertThat(results.get(1).outageMicros()).isGreaterThan(8_000_000L);
+        assertThat(results).hasSize(3);
+        assertThat(results.get(0).isDown()).isTrue();
+        assertThat(masters(0)).containsExactlyInAnyOrder(1, 2, 3);
+        assertThat(masters(1)).containsExactly(3);
+    }
+
+    @Test
+    void sentinelsNameTheNewMaster() {
+        give("ask-the-sentinels");
+
+        assertThat(printed.get(1)).startsWith("OK 3 usable Sentinels");
+        assertThat(printed.get(3)).isNotEqualTo(printed.get(0));
+        assertThat(printed.getLast()).contains("role:slave");
+    }
+}

@@ -1,0 +1,82 @@
+package org.clusterarium.app.window;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.session.survey.SentinelSurvey;
+import org.clusterarium.app.session.watch.ClusterSession;
+import org.clusterarium.app.session.watch.PollPlan;
+import org.clusterarium.app.session.watch.PollRhythm;
+import org.clusterarium.app.session.watch.SentinelWatch;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.observe.MemberFilter;
+import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.simulator.workload.ProbeOptions;
+import org.clusterarium.simulator.workload.ProbeWorkload;
+import org.clusterarium.simulator.workload.WriteCheck;
+
+/** Writes to a {@link RealLab} as to every lab, and watches it as the program watches the servers of its users. */
+final class RealLabWatch implements AutoCloseable {
+    private final ProbeWorkload probe;
+    private final Optional<SentinelWatch> sentinels;
+    private final ClusterSession session;
+
+    RealLabWatch(RealLab lab, List<String> masterNames) {
+        probe = masterNames.isEmpty()
+                ? ProbeWorkload.start(lab.seeds(), ProbeOptions.DEFAULT, RealLab::nowMicros)
+                : ProbeWorkload.start(lab.sentinels(), masterNames, ProbeOptions.DEFAULT, RealLab::nowMicros);
+        LettuceClusterGateway gateway = new LettuceClusterGateway(
+                GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
+        sentinels = masterNames.stream()
+                .findFirst()
+                .map(any -> new SentinelWatch(
+                        new SentinelWatch.Sources(lab.sentinels(), Optional::empty),
+                        gateway,
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), RealLab::nowMicros),
+                        () -> AddressMap.EMPTY,
+                        RealLab::nowMicros,
+                        lab.timeline()::append,
+                        () -> {}));
+        ReplicationLens lens = new ReplicationLens();
+        session = new ClusterSession(
+                new ClusterSession.Identity("real", DeploymentKind.REMOTE, Optional.of(lab), lab.timeline()),
+                gateway.watcher(),
+                new PollPlan(
+                        lab::seeds,
+                        PollRhythm.LAB,
+                        (id, announced) -> announced,
+                        reachable -> reachable,
+                        answers -> MonitoredGroups.of(lens.look(MemberFilter.withoutRemoved(answers)), told())),
+                RealLab::nowMicros,
+                () -> new Surroundings(List.of(), Map.of(), probe.report()));
+        session.watchedBy(this::told);
+        WriteCheck check = new WriteCheck(probe::verify);
+        session.onSnapshot(snapshot -> check.consider(snapshot, lab.timeline()));
+        sentinels.ifPresent(SentinelWatch::start);
+        session.start();
+    }
+
+    private SentinelReports told() {
+        return sentinels.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+    }
+
+    ClusterSession session() {
+        return session;
+    }
+
+    @Override
+    public void close() {
+        sentinels.ifPresent(SentinelWatch::close);
+        session.close();
+        probe.close();
+    }
+}

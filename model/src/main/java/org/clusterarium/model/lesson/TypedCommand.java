@@ -1,0 +1,48 @@
+package org.clusterarium.model.lesson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.model.console.ReplyText;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * A command for one server. It is sent, redirected and printed as {@code redis-cli} does it.
+ *
+ * @param servers sends commands to a server on a new connection, with the login of the line, and gives the last reply
+ */
+public record TypedCommand(
+        TypedLine line, BiFunction<NodeAddress, List<NodeCommand>, CompletionStage<NodeReply>> servers) {
+    private static final int MOST_REDIRECTIONS = 5;
+    private static final Pattern REDIRECTION = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d+)");
+
+    /** Returns what is printed. */
+    public CompletionStage<String> send() {
+        return send(line.server(), line.before(), line.follows() ? MOST_REDIRECTIONS : 0)
+                .thenApply(printed -> printed.replace("\r", "").stripTrailing());
+    }
+
+    private CompletionStage<String> send(NodeAddress node, List<NodeCommand> before, int redirections) {
+        List<NodeCommand> commands = new ArrayList<>(before);
+        commands.add(line.command());
+        return servers.apply(node, commands).thenCompose(reply -> follow(node, reply, redirections));
+    }
+
+    private CompletionStage<String> follow(NodeAddress from, NodeReply reply, int redirections) {
+        Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Failure failure ? failure.message() : "");
+        if (redirections == 0 || !elsewhere.matches()) {
+            return CompletableFuture.completedStage(ReplyText.of(reply));
+        }
+        NodeAddress node = NodeAddress.of(
+                elsewhere.group(3).isEmpty() ? from.host() : elsewhere.group(3), Integer.parseInt(elsewhere.group(4)));
+        String told = "-> Redirected to slot [" + elsewhere.group(2) + "] located at " + node.hostAndPort() + "\n";
+        List<NodeCommand> before = elsewhere.group(1).equals("ASK") ? List.of(NodeCommand.of("ASKING")) : List.of();
+        return send(node, before, redirections - 1).thenApply(printed -> told + printed);
+    }
+}

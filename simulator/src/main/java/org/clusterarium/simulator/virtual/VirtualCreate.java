@@ -1,0 +1,134 @@
+package org.clusterarium.simulator.virtual;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.clusterarium.model.console.ReplyText;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.Candidate;
+import org.clusterarium.model.plan.ImpossiblePlanException;
+import org.clusterarium.model.plan.PlannedShard;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.simulator.scenario.ClusterLayout;
+
+/** {@code redis-cli --cluster create} for the empty servers of a simulation: sends the commands of a {@link ClusterLayout}, one after the other. */
+final class VirtualCreate {
+    private static final String REPLICAS = "--cluster-replicas";
+    private static final long RETRY_MICROS = 250_000;
+    private static final int MOST_TRIES = 120;
+
+    private final VirtualLab lab;
+    private final List<LabNode> members = new ArrayList<>();
+    private final List<Order> orders = new ArrayList<>();
+    private final CompletableFuture<String> printed = new CompletableFuture<>();
+    private final ClusterLayout layout;
+
+    /** @param tries more than 1 for what works only when gossip has spread */
+    private record Order(NodeAddress node, String[] words, Predicate<NodeReply> isDone, int tries) {}
+
+    /** @throws IllegalArgumentException if a word names no server of the lab, or the servers are too few */
+    VirtualCreate(VirtualLab lab, List<String> words) {
+        this.lab = lab;
+        int replicas = 0;
+        for (int i = 2; i < words.size(); i++) {
+            String word = words.get(i);
+            if (word.equals(REPLICAS) && i + 1 < words.size()) {
+                replicas = Integer.parseInt(words.get(++i));
+            } else if (!word.equals("--yes") && !word.equals("--cluster-yes")) {
+                members.add(member(word));
+            }
+        }
+        List<Candidate> candidates = members.stream()
+                .map(node -> new Candidate(node.address(), node.host().name()))
+                .toList();
+        try {
+            layout = ClusterLayout.plan(candidates, replicas);
+        } catch (ImpossiblePlanException tooFew) {
+            throw new IllegalArgumentException(tooFew.getMessage(), tooFew);
+        }
+    }
+
+    /** @param words the arguments of this program */
+    static boolean isAsked(List<String> words) {
+        return words.size() > 1 && words.subList(0, 2).equals(List.of("cluster", "create"));
+    }
+
+    private LabNode member(String address) {
+        return lab.nodes().stream()
+                .filter(node -> node.address().hostAndPort().equals(address))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(address + " is no server of this simulation"));
+    }
+
+    /** Completes when every server says that the cluster works, or with the first answer that does not fit. */
+    CompletionStage<String> run() {
+        String[] info = {"CLUSTER", "INFO"};
+        for (int i = 0; i < members.size(); i++) {
+            orders.add(new Order(address(i), info, says("cluster_known_nodes:1\r"), 1));
+        }
+        for (int i = 0; i < members.size(); i++) {
+            order(i, layout.claims(i), 1);
+        }
+        for (int i = 0; i < members.size(); i++) {
+            order(i, layout.meets(i), 1);
+        }
+        for (int i = 0; i < members.size(); i++) {
+            Optional<String[]> replicate = layout.masterOf(i).map(master -> new String[] {
+                "CLUSTER", "REPLICATE", member(master.hostAndPort()).id().value()
+            });
+            order(i, replicate.stream().toList(), MOST_TRIES);
+            orders.add(new Order(address(i), info, says("cluster_state:ok"), MOST_TRIES));
+        }
+        send(0, 1);
+        return printed;
+    }
+
+    private NodeAddress address(int member) {
+        return members.get(member).address();
+    }
+
+    private void order(int member, List<String[]> commands, int tries) {
+        commands.forEach(words -> orders.add(new Order(address(member), words, says("OK"), tries)));
+    }
+
+    private static Predicate<NodeReply> says(String text) {
+        return reply -> reply.text().orElse("").contains(text);
+    }
+
+    private void send(int next, int tried) {
+        if (next == orders.size()) {
+            printed.complete(summary());
+            return;
+        }
+        Order order = orders.get(next);
+        List<String> words = List.of(order.words());
+        NodeCommand command =
+                NodeCommand.of(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
+        lab.gateway().send(order.node(), command).thenAccept(reply -> {
+            if (order.isDone().test(reply)) {
+                send(next + 1, 1);
+            } else if (tried < order.tries()) {
+                lab.after(RETRY_MICROS, () -> send(next, tried + 1));
+            } else {
+                boolean isMember = next < members.size() && reply.text().isPresent();
+                printed.complete("[ERR] Node " + order.node().hostAndPort() + " "
+                        + (isMember ? "is not empty: it knows other nodes." : ReplyText.of(reply)));
+            }
+        });
+    }
+
+    private String summary() {
+        StringBuilder text = new StringBuilder();
+        for (PlannedShard shard : layout.shards()) {
+            text.append("M: " + shard.master().address().hostAndPort() + " slots:[" + shard.slots() + "]\n");
+            shard.replicas()
+                    .forEach(replica -> text.append("   S: " + replica.address().hostAndPort() + "\n"));
+        }
+        return text + "[OK] All 16384 slots covered.";
+    }
+}

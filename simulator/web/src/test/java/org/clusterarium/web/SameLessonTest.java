@@ -1,0 +1,101 @@
+package org.clusterarium.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.ScenarioText;
+import org.clusterarium.testservers.Browser;
+import org.clusterarium.views.lesson.Lesson;
+import org.clusterarium.views.lesson.LessonCatalog;
+import org.clusterarium.web.browser.BrowserPage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** In a browser, the experiments of lessons print, draw and say what they do here. TeaVM's class library differs from the JDK's in small ways. */
+class SameLessonTest {
+    private static final String IN_BROWSER = """
+            simulator.open('%s');
+            const told = [];
+            for (const text of [%s]) {
+              const number = simulator.begin(text);
+              while (!simulator.experiment(number, 'en', false).includes('"waiting":""')) {
+                const at = simulator.run(1e6);
+                told.push(simulator.picture(at), simulator.sentence(at, 'en'), simulator.sentence(at, 'zh'));
+              }
+              told.push(simulator.experiment(number, 'en', false), simulator.story('en'));
+            }
+            return told.join('\\n');
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aClusterByHand() throws IOException {
+        compare("by-hand", 20);
+    }
+
+    static Stream<String> lessons() {
+        return LessonCatalog.IDS.stream().filter(id -> !id.equals("grow-and-shrink"));
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void everyLessonThatRunsThere(String id) throws IOException {
+        compare(id, Scenario.USUAL_WRITES);
+    }
+
+    private void compare(String id, int writesPerSecond) throws IOException {
+        Lesson lesson = LessonCatalog.lesson(id, Locale.ENGLISH);
+        String scenario = ScenarioText.line(
+                Scenario.of(LabOptions.of(lesson.lab()), Math.max(1, lesson.lab().seed()))
+                        .withWrites(writesPerSecond));
+        List<String> experiments = lesson.pages().stream()
+                .flatMap(page -> page.blocks().stream())
+                .filter(Lesson.Trial.class::isInstance)
+                .map(block -> ((Lesson.Trial) block).text())
+                .toList();
+        String page = PageFiles.wasm();
+
+        List<String> here = here(scenario, experiments);
+        String quoted = experiments.stream().map(text -> "`" + text + "`").collect(Collectors.joining(","));
+        List<String> there = Browser.CHROMIUM
+                .run(page, IN_BROWSER.formatted(scenario, quoted), folder)
+                .lines()
+                .toList();
+
+        for (int i = 0; i < Math.min(here.size(), there.size()); i++) {
+            assertThat(there.get(i)).isEqualTo(here.get(i));
+        }
+        assertThat(there.size()).isEqualTo(here.size());
+    }
+
+    private static List<String> here(String scenario, List<String> experiments) {
+        BrowserPage.open(scenario);
+        List<String> told = new ArrayList<>();
+        for (String text : experiments) {
+            int number = BrowserPage.begin(text);
+            while (!BrowserPage.experiment(number, "en", false).contains("\"waiting\":\"\"")) {
+                double at = BrowserPage.run(1e6);
+                assertThat(at).as("the end of " + text).isLessThan(120e6);
+                told.addAll(List.of(
+                        BrowserPage.picture(at), BrowserPage.sentence(at, "en"), BrowserPage.sentence(at, "zh")));
+            }
+            assertThat(BrowserPage.experiment(number, "en", false)).contains("\"done\":1");
+            told.addAll(List.of(BrowserPage.experiment(number, "en", false), BrowserPage.story("en")));
+        }
+        return told;
+    }
+}

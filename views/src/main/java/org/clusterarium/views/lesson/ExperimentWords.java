@@ -1,0 +1,56 @@
+package org.clusterarium.views.lesson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
+
+/** What an experiment waits for and what it led to: the same words in the window, in handouts and in web pages. Needs no toolkit. */
+public final class ExperimentWords {
+    private final Messages texts;
+    private final Quantities quantities;
+
+    public ExperimentWords(Locale language) {
+        texts = Messages.of(ExperimentWords.class, "Lesson", language);
+        quantities = new Quantities(language);
+    }
+
+    /** The first sentence is a heading. */
+    public List<String> outcome(ExperimentRun.Result result) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(texts.get("happened"));
+        sentences.add(
+                result.outageMicros() == 0
+                        ? texts.get("outage.none")
+                        : texts.get(
+                                (result.isDown() ? "outage.lasts" : "outage") + (result.isEverywhere() ? ".all" : ""),
+                                quantities.roughSeconds(result.outageMicros())));
+        if (result.refused() > 0) {
+            sentences.add(texts.get("refused", quantities.count(result.refused())));
+        }
+        result.lost()
+                .ifPresent(lost ->
+                        sentences.add(lost == 0 ? texts.get("lost.none") : texts.get("lost", quantities.count(lost))));
+        return sentences;
+    }
+
+    /** @param isAsking whether a question is open: then only the number of the step is told */
+    public String waiting(Experiment experiment, ExperimentRun run, boolean isAsking) {
+        String step = isAsking
+                ? texts.get("waits.step", run.done() + 1, experiment.steps().size())
+                : run.waitsFor().map(this::waitsFor).orElse("");
+        return texts.get("running") + " " + step;
+    }
+
+    private String waitsFor(Experiment.Step step) {
+        return switch (step) {
+            case Experiment.Until until ->
+                texts.get("waits." + until.condition().name());
+            case Experiment.Wait wait -> texts.get("waits", quantities.roughSeconds(wait.micros()));
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package org.clusterarium.views.lesson;
+
+import java.io.IOException;
+
+/** Port to the folder of a lesson, from which its images are read. */
+@FunctionalInterface
+public interface LessonImages {
+    /** Of one image, and of all images of a lesson together. */
+    int MOST_BYTES = 10 << 20;
+
+    /** Of a lesson that is no file. */
+    LessonImages NONE = name -> {
+        throw new IOException("this lesson has no folder");
+    };
+
+    /**
+     * The content of a file; of a longer one than {@link #MOST_BYTES}, one byte more than that.
+     *
+     * @param name untrusted; relative to the folder of the lesson
+     * @throws IOException with the reason, if it is not in that folder or cannot be read
+     */
+    byte[] read(String name) throws IOException;
+}
