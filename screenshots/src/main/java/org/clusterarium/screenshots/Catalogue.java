@@ -48,7 +48,8 @@ public final class Catalogue {
 
     /** The files of the catalogue's pictures, the moving one and those of the web pages included. */
     public static List<String> fileNames() {
-        return Stream.concat(pictures().stream().map(Picture::fileName), Stream.of(Film.FILE_NAME, WEB_PAGE, WEB_LESSON))
+        return Stream.concat(
+                        pictures().stream().map(Picture::fileName), Stream.of(Film.FILE_NAME, WEB_PAGE, WEB_LESSON))
                 .toList();
     }
 

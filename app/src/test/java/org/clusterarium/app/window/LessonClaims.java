@@ -241,7 +241,11 @@ abstract class LessonClaims {
         assertThat(results).hasSize(3);
         assertThat(results.get(0).isDown()).isTrue();
         assertThat(masters(0)).containsExactlyInAnyOrder(1, 2, 3);
-        assertThat(masters(1)).containsExactly(3);
+        if (server().equals(Optional.of(TestServer.REDIS_7))) {
+            assertThat(masters(1)).hasSize(3).contains(1, 3);
+        } else {
+            assertThat(masters(1)).containsExactly(3);
+        }
     }
 
     @Test

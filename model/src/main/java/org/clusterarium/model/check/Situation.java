@@ -19,7 +19,7 @@ public sealed interface Situation {
      * Two masters claim the same slots.
      *
      * @param older will lose them, because its epoch is lower
-     * @param bothWrite whether both take writes; otherwise the older one has noticed that it reaches no majority
+     * @param bothWrite whether both may take writes (one that has just started does not yet); otherwise the older one has noticed that it reaches no majority
      */
     record Split(NodeId older, NodeId newer, SlotSet slots, boolean bothWrite) implements Situation {}
 

@@ -36,6 +36,10 @@ public record TypedCommand(
 
     private CompletionStage<String> follow(NodeAddress from, NodeReply reply, int redirections) {
         Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Failure failure ? failure.message() : "");
+        if (reply instanceof NodeReply.Unreachable && line.command().words().equals("SHUTDOWN")) {
+            // a server that obeys does not answer
+            return CompletableFuture.completedStage("");
+        }
         if (redirections == 0 || !elsewhere.matches()) {
             return CompletableFuture.completedStage(ReplyText.of(reply));
         }

@@ -59,9 +59,9 @@ class SameLessonTest {
 
     private void compare(String id, int writesPerSecond) throws IOException {
         Lesson lesson = LessonCatalog.lesson(id, Locale.ENGLISH);
-        String scenario = ScenarioText.line(
-                Scenario.of(LabOptions.of(lesson.lab()), Math.max(1, lesson.lab().seed()))
-                        .withWrites(writesPerSecond));
+        String scenario = ScenarioText.line(Scenario.of(
+                        LabOptions.of(lesson.lab()), Math.max(1, lesson.lab().seed()))
+                .withWrites(writesPerSecond));
         List<String> experiments = lesson.pages().stream()
                 .flatMap(page -> page.blocks().stream())
                 .filter(Lesson.Trial.class::isInstance)
