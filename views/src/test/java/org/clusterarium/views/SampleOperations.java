@@ -41,8 +41,10 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Measure;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SlotFigures;
 import org.clusterarium.model.plan.SlotHoldings;
 import org.clusterarium.model.preview.MoveContents;
@@ -266,8 +268,8 @@ public final class SampleOperations implements Operations {
         return holding
                 ? new CompletableFuture<>()
                 : keys.map(CompletableFuture::completedStage)
-                        .orElseGet(() ->
-                                CompletableFuture.failedStage(new IllegalStateException("No replica can be read.")));
+                        .orElseGet(() -> CompletableFuture.failedStage(
+                                new RefusedException(PlanObstacle.NO_REPLICA_TO_READ, "cache-a:7000")));
     }
 
     @Override

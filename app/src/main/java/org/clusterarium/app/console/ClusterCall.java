@@ -47,7 +47,7 @@ final class ClusterCall {
                     new CommandWords(Locale.ENGLISH).refusal(verdict, command) + " Nothing was sent." + wayOut);
         }
         boolean failed = !look.troubles().isEmpty();
-        List<NodeId> owners = TargetNodes.of(words, table, MergedView.of(look.views())).stream()
+        List<NodeId> owners = TargetNodes.of(command, table, MergedView.of(look.views())).stream()
                 .map(ClusterNode::id)
                 .toList();
         try (ClusterGateway typed = look.gateway().typed(table::traits)) {

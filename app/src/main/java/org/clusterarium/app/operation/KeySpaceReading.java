@@ -15,6 +15,8 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -55,19 +57,18 @@ final class KeySpaceReading {
         return reading.result();
     }
 
-    /** @throws IllegalStateException if a shard has no server that may be read */
+    /** @throws RefusedException if a shard has no server that may be read */
     KeyInventory ofServers(KeyOrigin.Servers wanted, ClusterPicture picture, WorkGateway gateway) throws IOException {
         Set<NodeId> named = wanted.alsoMasters()
                 ? picture.topology().masters().stream().map(ClusterNode::id).collect(Collectors.toSet())
                 : Set.of();
         ShardReaders shards = ShardReaders.of(picture, named);
         if (!shards.unread().isEmpty()) {
-            throw new IllegalStateException(
-                    "No replica can be read instead of "
-                            + shards.unread().stream()
-                                    .map(master -> master.address().hostAndPort())
-                                    .collect(Collectors.joining(", "))
-                            + ". To read masters too, choose that above. They fork once, and need memory for what clients change meanwhile.");
+            throw new RefusedException(
+                    PlanObstacle.NO_REPLICA_TO_READ,
+                    shards.unread().stream()
+                            .map(master -> master.address().hostAndPort())
+                            .collect(Collectors.joining(", ")));
         }
         of = shards.readers().size();
         for (ClusterNode server : shards.readers()) {

@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javafx.application.ColorScheme;
+import javafx.application.Platform;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.Jobs;
@@ -38,6 +40,7 @@ import org.clusterarium.views.shell.Page;
 import org.clusterarium.views.shell.ProgramActions;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
+import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 
 /** The window on a lab, until it is closed. */
@@ -72,7 +75,7 @@ final class WindowJob {
         WindowHost host;
         try {
             host = WindowHost.open(
-                    () -> loading.join().settings().window(),
+                    () -> looks(loading.join().settings().window()),
                     window -> announce(window, opening.join()),
                     () -> report.ifPresent(StartReport::painted));
         } catch (WindowException e) {
@@ -113,6 +116,16 @@ final class WindowJob {
             host.close();
         }
         return 0;
+    }
+
+    /** The first start takes dark or light, and reduced motion, from the system. On the window's thread. */
+    private WindowSettings looks(WindowSettings saved) {
+        if (Files.exists(SettingsLocation.settingsFile(properties, environment))) {
+            return saved;
+        }
+        Platform.Preferences system = Platform.getPreferences();
+        return saved.withLooks(
+                system.getColorScheme() == ColorScheme.DARK ? Theme.DARK : Theme.LIGHT, system.isReducedMotion());
     }
 
     private static void judgeAll(WindowViewModel window, FleetWatch fleet) {

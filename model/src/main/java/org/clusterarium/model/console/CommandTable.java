@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.investigate.KeyPlaces;
@@ -113,10 +114,17 @@ public final class CommandTable {
     }
 
     /** The keys that the command names. */
-    public List<String> keys(List<String> words) {
+    public List<byte[]> keys(NodeCommand command) {
+        List<String> words = words(command);
         return find(words)
-                .map(command ->
-                        keys.in(command.name(), words).stream().map(words::get).toList())
+                .map(known -> keys.in(known.name(), words).stream()
+                        .map(command.arguments()::get)
+                        .toList())
                 .orElse(List.of());
+    }
+
+    /** Names and options as text. Keys may be any bytes, and lose them here. */
+    static List<String> words(NodeCommand command) {
+        return IntStream.range(0, command.size()).mapToObj(command::text).toList();
     }
 }

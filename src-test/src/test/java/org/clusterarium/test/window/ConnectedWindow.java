@@ -41,6 +41,11 @@ final class ConnectedWindow implements AutoCloseable {
 
     /** @param folder for settings, journals and the audit log */
     ConnectedWindow(Path folder) {
+        this(folder, 1440, 900);
+    }
+
+    /** Of another size, in pixels. */
+    ConnectedWindow(Path folder, int width, int height) {
         LabWindow.startToolkit();
         window = LabWindow.onFx(() -> new WindowViewModel(WindowSettings.DEFAULT, Platform::runLater));
         connections = new RemoteConnections(
@@ -53,7 +58,7 @@ final class ConnectedWindow implements AutoCloseable {
         });
         stage = LabWindow.onFx(() -> {
             Stage made = new Stage();
-            made.setScene(new Scene(view, 1440, 900));
+            made.setScene(new Scene(view, width, height));
             made.show();
             made.requestFocus();
             return made;
@@ -139,6 +144,13 @@ final class ConnectedWindow implements AutoCloseable {
             return now.equals(last.getAndSet(now));
         });
         return last.get();
+    }
+
+    /** Draws the frames that a page needs: its styles come with the first, its sizes with the second. */
+    void settle() {
+        for (int frame = 0; frame < 4; frame++) {
+            onFx(() -> layOut(100_000));
+        }
     }
 
     private void layOut(long elapsedMicros) {

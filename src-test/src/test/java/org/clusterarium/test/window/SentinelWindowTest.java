@@ -43,6 +43,13 @@ class SentinelWindowTest {
             window.awaitText("operation-phase", "DONE");
             window.click("operation-close");
             Await.until("another is the master", 30, () -> !master(window).equals(Optional.of(first)));
+            // findings from the middle of the failover go away by themselves
+            Await.until(
+                    "the Sentinels are no longer said to disagree",
+                    30,
+                    () -> window.get(() -> window.find(".doctor-card").stream()
+                            .noneMatch(card -> card.getAccessibleText().contains("different masters"))));
+            window.awaitText("health-state", "Healthy");
             String second = master(window).orElseThrow();
 
             String host = lab.nodes().stream()

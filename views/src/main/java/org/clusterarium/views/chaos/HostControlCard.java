@@ -57,7 +57,7 @@ final class HostControlCard extends VBox {
         expander.getStyleClass().addAll("flat", "icon-button", "expander");
         expander.setGraphic(new FontIcon("mdi2c-chevron-right"));
         expander.setTooltip(new Tooltip(messages.get("nodes.help")));
-        expander.setAccessibleText(messages.get("nodes.help"));
+        expander.setAccessibleText(host.name() + ": " + messages.get("nodes.help"));
         expander.selectedProperty().subscribe(value -> showNodes());
         name.getStyleClass().add("host-card-name");
         name.setMinWidth(Region.USE_PREF_SIZE);
@@ -71,7 +71,7 @@ final class HostControlCard extends VBox {
         power.setOnAction(event -> lab.inject(power(shown)));
         further.getStyleClass().addAll("flat", "icon-button");
         further.setGraphic(new FontIcon("mdi2d-dots-vertical"));
-        further.setAccessibleText(messages.get("host.further"));
+        further.setAccessibleText(host.name() + ": " + messages.get("host.further"));
         further.setContextMenu(new ContextMenu());
         further.setOnAction(event -> {
             further.getContextMenu().getItems().setAll(items());

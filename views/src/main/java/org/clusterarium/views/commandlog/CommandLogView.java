@@ -19,6 +19,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,7 @@ public final class CommandLogView extends VBox {
         HBox bar = new HBox(polls, gap, copy);
         bar.getStyleClass().add("command-log-bar");
         list.setId("log-list");
+        Spoken.name(list, texts.get("title"));
         Label none = new Label(texts.get("none"));
         none.getStyleClass().add("muted");
         list.setPlaceholder(none);
@@ -128,6 +130,7 @@ public final class CommandLogView extends VBox {
                         .map(ended -> (ended.ok() ? "" : "✗ ") + ended.text())
                         .orElse(texts.get("waiting")));
             }
+            setAccessibleText(shown ? Spoken.words(row) : null);
         }
     }
 }

@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.console.ConsoleViewModel.Entry;
 import org.clusterarium.views.console.ConsoleViewModel.State;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.Messages;
@@ -69,10 +70,10 @@ public final class ConsoleView extends StackPane {
         output.setId("console-output");
         output.setEditable(false);
         output.setWrapText(true);
-        output.setAccessibleText(texts.get("output"));
+        Spoken.name(output, texts.get("output"));
         line.setId("console-line");
         line.setPromptText(texts.get("prompt"));
-        line.setAccessibleText(texts.get("prompt"));
+        Spoken.name(line, texts.get("prompt"));
         HBox.setHgrow(line, Priority.ALWAYS);
         agree = button("agree", viewModel::agree);
         waiting = new HBox(question, agree, button("cancel", viewModel::cancel));
@@ -121,7 +122,7 @@ public final class ConsoleView extends StackPane {
 
     private void tools() {
         nodes.setId("console-node");
-        nodes.setAccessibleText(texts.get("node"));
+        Spoken.name(nodes, texts.get("node"));
         nodes.setConverter(new StringConverter<>() {
             @Override
             public String toString(@Nullable Optional<NodeAddress> node) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -183,7 +184,7 @@ public final class ConsoleViewModel {
         history.add(line);
         add(new Entry.Command(withoutSecrets(line, words), target.get()));
         Verdict verdict = Verdict.of(mode(), command, table.get().traits(command));
-        List<NodeAddress> nodes = target.get().map(List::of).orElseGet(() -> targets(words));
+        List<NodeAddress> nodes = target.get().map(List::of).orElseGet(() -> targets(command));
         if (verdict == Verdict.UNKNOWN && table.get().all().isEmpty()) {
             add(new Entry.Undescribed());
             isLearned = false;
@@ -192,7 +193,7 @@ public final class ConsoleViewModel {
         } else if (verdict == Verdict.ASK) {
             state.set(new State.Asking(line, command, nodes, 0));
         } else if (mayBeLarge(command)) {
-            measure(line, command, nodes, table.get().keys(words));
+            measure(line, command, nodes, table.get().keys(command));
         } else {
             send(line, command, nodes);
         }
@@ -208,9 +209,9 @@ public final class ConsoleViewModel {
                         .collect(Collectors.joining(" "));
     }
 
-    private List<NodeAddress> targets(List<String> words) {
+    private List<NodeAddress> targets(NodeCommand command) {
         ClusterTopology topology = moment.snapshot().get().topology();
-        return addresses(TargetNodes.of(words, table.get(), topology));
+        return addresses(TargetNodes.of(command, table.get(), topology));
     }
 
     private List<NodeAddress> addresses(List<ClusterNode> nodes) {
@@ -229,12 +230,14 @@ public final class ConsoleViewModel {
     }
 
     /** Asks for the size of a value before it is read as a whole. */
-    private void measure(String line, NodeCommand command, List<NodeAddress> nodes, List<String> keys) {
+    private void measure(String line, NodeCommand command, List<NodeAddress> nodes, List<byte[]> keys) {
         if (keys.isEmpty()) {
             send(line, command, nodes);
             return;
         }
-        NodeCommand question = NodeCommand.of("MEMORY", "USAGE", keys.getFirst());
+        NodeCommand question = NodeCommand.ofBytes(
+                Stream.concat(NodeCommand.of("MEMORY", "USAGE").arguments().stream(), Stream.of(keys.getFirst()))
+                        .toList());
         run(line, question, nodes, replies -> {
             long bytes = replies.stream()
                     .mapToLong(answer -> answer.reply() instanceof NodeReply.Whole size ? size.value() : 0)

@@ -2,6 +2,7 @@ package org.clusterarium.views.control;
 
 import java.util.ArrayList;
 import java.util.List;
+import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.layout.Region;
@@ -21,6 +22,8 @@ public final class CanvasStack extends Region {
     public CanvasStack(int layerCount) {
         getStyleClass().add("canvas-view");
         setFocusTraversable(true);
+        // screen readers skip a plain region
+        setAccessibleRole(AccessibleRole.TEXT);
         setMinSize(40, 40);
         for (int i = 0; i < layerCount; i++) {
             Canvas canvas = new Canvas(1, 1);

@@ -1,6 +1,7 @@
 package org.clusterarium.views.control;
 
 import javafx.application.Platform;
+import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
@@ -43,6 +44,12 @@ public final class DetailsScroll extends ScrollPane {
             double hidden = content.getHeight() - seen;
             setVvalue(hidden <= 0 ? 0 : Math.min(1, part.getBoundsInParent().getMinY() / hidden));
         }
+    }
+
+    /** Wrapped text makes the height depend on the width. */
+    @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
     }
 
     /** JavaFX prefers the same height for every content. */

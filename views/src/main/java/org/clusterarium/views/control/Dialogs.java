@@ -1,7 +1,13 @@
 package org.clusterarium.views.control;
 
+import java.util.List;
 import java.util.Objects;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 /** What all dialogs over the window share. */
 public final class Dialogs {
@@ -12,5 +18,19 @@ public final class Dialogs {
         dialog.getStylesheets()
                 .add(Objects.requireNonNull(Dialogs.class.getResource("Dialog.css"))
                         .toExternalForm());
+    }
+
+    /** Makes a layer over the window a dialog: screen readers tell its title, and the Tab key goes round in it. */
+    public static void announce(Parent dialog, Labeled title) {
+        dialog.setAccessibleRole(AccessibleRole.DIALOG);
+        dialog.accessibleTextProperty().bind(title.textProperty());
+        dialog.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            List<Node> stops = event.getCode() == KeyCode.TAB ? TabStops.in(dialog) : List.of();
+            List<Node> way = event.isShiftDown() ? stops.reversed() : stops;
+            if (!way.isEmpty() && way.getLast().isFocusWithin()) {
+                way.getFirst().requestFocus();
+                event.consume();
+            }
+        });
     }
 }

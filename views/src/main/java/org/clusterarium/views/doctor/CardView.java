@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -77,6 +78,8 @@ final class CardView extends VBox {
         card.risk()
                 .ifPresent(kind -> getChildren()
                         .add(new RiskForm(texts, reason -> way.accept().accept(kind, reason))));
+        setAccessibleRole(AccessibleRole.TEXT);
+        setFocusTraversable(true);
         setAccessibleText(String.join(". ", card.word(), card.what(), card.why(), card.help()));
     }
 
@@ -86,7 +89,10 @@ final class CardView extends VBox {
                 new Hyperlink(texts.get("nodes.show", links.getChildren().size()));
         open.getStyleClass().add("doctor-accept");
         VBox place = new VBox(open);
-        open.setOnAction(event -> place.getChildren().setAll(links));
+        open.setOnAction(event -> {
+            place.getChildren().setAll(links);
+            links.getChildren().getFirst().requestFocus();
+        });
         return place;
     }
 

@@ -56,7 +56,7 @@ public final class DoctorView extends VBox {
         examine.getStyleClass().add("compact");
         examine.setMinWidth(USE_PREF_SIZE);
         examine.setTooltip(new Tooltip(texts.get("examine.help")));
-        examine.setOnAction(event -> viewModel.examine());
+
         title.getStyleClass().addAll("muted", "small");
         wrapped(title);
         title.setMaxWidth(Double.MAX_VALUE);
@@ -87,7 +87,8 @@ public final class DoctorView extends VBox {
         // looks that the user did not ask for must not move what is being read
         Parts.show(progress, state.isExamining() && state.report().isEmpty());
         Parts.show(operating, state.isOperating());
-        examine.setDisable(state.isExamining());
+        // a button that is disabled loses the focus
+        examine.setOnAction(state.isExamining() ? null : event -> viewModel.examine());
         title.setText(
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
         failure.setText(state.failure()

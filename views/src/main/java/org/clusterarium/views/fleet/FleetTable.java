@@ -26,6 +26,7 @@ import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Pill;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ final class FleetTable extends TableView<FleetRow> {
         this.words = words;
         quantities = new Quantities(language);
         setId("fleet-table");
+        Spoken.name(this, words.text("column.name"));
         getStyleClass().add("fleet-table");
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         setRowFactory(table -> new Row(open));
@@ -65,6 +67,12 @@ final class FleetTable extends TableView<FleetRow> {
         column("commands", 9, row -> figure(words.commands(row)));
         chart();
         column("outage", 9, row -> incident(row, ways));
+    }
+
+    /** Whether the pointer is over a deployment. */
+    boolean isPointedAt() {
+        return lookupAll(".table-row-cell").stream()
+                .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
     }
 
     /** With many rows, each takes one line. */
@@ -196,6 +204,7 @@ final class FleetTable extends TableView<FleetRow> {
         protected void updateItem(@Nullable FleetRow row, boolean empty) {
             super.updateItem(row, empty);
             setGraphic(row == null ? null : content.apply(row));
+            setAccessibleText(row == null ? null : Spoken.words(getGraphic()));
         }
     }
 
@@ -207,13 +216,13 @@ final class FleetTable extends TableView<FleetRow> {
             super.updateItem(row, empty);
             DeploymentStatus status = row == null ? null : row.status().orElse(null);
             setGraphic(status == null ? null : chart);
-            if (status != null) {
+            if (row != null && status != null) {
                 chart.show(status.day(), getFont().getSize());
                 double most = status.day().stream()
                         .mapToDouble(slice -> slice.commandsPerSecond().orElse(0))
                         .max()
                         .orElse(0);
-                chart.setAccessibleText(words.text("day.text", words.commands(row), quantities.count(most)));
+                setAccessibleText(words.text("day.text", words.commands(row), quantities.count(most)));
             }
         }
     }

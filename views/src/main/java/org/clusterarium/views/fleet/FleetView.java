@@ -27,6 +27,7 @@ import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -82,7 +83,7 @@ public final class FleetView extends VBox {
         VBox sentences = new VBox(answer, rest);
         HBox.setHgrow(sentences, Priority.ALWAYS);
         groups.setId("fleet-groups");
-        groups.setAccessibleText(words.text("group.all"));
+        Spoken.name(groups, words.text("group.all"));
         groups.setConverter(new GroupName());
         groups.setOnAction(event -> Optional.ofNullable(groups.getValue()).ifPresent(viewModel.group()::set));
         Button connect = new Button(words.text("connect"), new FontIcon("mdi2p-plus"));
@@ -94,7 +95,7 @@ public final class FleetView extends VBox {
         VBox.setVgrow(table, Priority.ALWAYS);
         table.setItems(rows);
         table.setContextMenu(menu());
-        table.setOnMouseMoved(event -> viewModel.hold());
+
         getChildren().setAll(head, table);
         updates = Subscription.combine(
                 viewModel.rows().subscribe(now -> show()),
@@ -154,8 +155,10 @@ public final class FleetView extends VBox {
                 .map(FleetRow::name)
                 .orElse("");
         for (int at = 0; at < now.size(); at++) {
-            FleetRow next =
-                    isSame && viewModel.isHeld() ? byName.get(rows.get(at).name()) : now.get(at);
+            // under the pointer rows keep their places, so that a click does not hit another deployment
+            FleetRow next = isSame && table.isPointedAt()
+                    ? byName.getOrDefault(rows.get(at).name(), now.get(at))
+                    : now.get(at);
             if (at >= rows.size()) {
                 rows.add(next);
             } else if (!next.equals(rows.get(at))) {

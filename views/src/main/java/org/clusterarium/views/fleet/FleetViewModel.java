@@ -1,9 +1,11 @@
 package org.clusterarium.views.fleet;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -24,7 +26,6 @@ import org.clusterarium.model.watch.Deployment;
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
 public final class FleetViewModel {
     private static final long PACE_MICROS = 500_000;
-    private static final long HOLD_MICROS = 3_000_000;
 
     private final List<Deployment> open;
     private final Supplier<Optional<Connections>> connections;
@@ -32,7 +33,6 @@ public final class FleetViewModel {
     private final ReadOnlyObjectWrapper<List<FleetRow>> rows = new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
     private long restMicros;
-    private long holdMicros;
 
     /** @param open changes with the deployments of the window */
     public FleetViewModel(List<Deployment> open, Supplier<Optional<Connections>> connections) {
@@ -81,23 +81,24 @@ public final class FleetViewModel {
                 .flatMap(FleetRow::state);
     }
 
+    /** Since when a deployment is in this state, in words such as "since 02:47:10"; empty if it is in another one. */
+    public String since(Deployment deployment, HealthState state, Locale language) {
+        return rows.get().stream()
+                .filter(row -> row.deployment().equals(Optional.of(deployment))
+                        && row.state().equals(Optional.of(state)))
+                .findFirst()
+                .map(new FleetWords(language, ZoneId.systemDefault())::since)
+                .orElse("");
+    }
+
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
-        holdMicros -= elapsedWallMicros;
+
         if (restMicros <= 0) {
             restMicros = PACE_MICROS;
             refresh();
         }
-    }
-
-    /** The pointer moves over the rows: they keep their places for a while, so that a click does not hit another deployment. */
-    void hold() {
-        holdMicros = HOLD_MICROS;
-    }
-
-    boolean isHeld() {
-        return holdMicros > 0;
     }
 
     /** Reads everything again. */

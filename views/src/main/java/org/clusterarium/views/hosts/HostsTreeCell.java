@@ -126,7 +126,8 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
         badge.getStyleClass()
                 .setAll("label", "badge", "badge-" + node.badge().name().toLowerCase(Locale.ROOT));
         String role = messages.get(node.role().master() ? "role.master" : "role.replica");
-        setAccessibleText(messages.get("node.accessible", node.port(), role, detail.fullText(), state));
+        setAccessibleText(messages.get("node.accessible", node.port(), role, state, detail.fullText())
+                .replaceAll("[,，] *$", ""));
         setGraphic(nodeLine);
     }
 
@@ -140,10 +141,10 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
             String master = "→ " + node.masterName().get();
             OptionalLong lag = node.figures().lagBytes();
             if (badged || lag.isEmpty()) {
-                return List.of(master);
+                return List.of(master, "");
             }
             String behind = messages.get("lag", quantities.bytes(lag.getAsLong()));
-            return List.of(master + " · " + behind, NodeStatus.isLagging(lag) ? behind : master);
+            return List.of(master + " · " + behind, NodeStatus.isLagging(lag) ? behind : master, "");
         }
         OptionalLong keys = node.figures().keys();
         if (node.figures().slots().isEmpty()) {
@@ -155,6 +156,6 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
                 messages.get("slots", quantities.count(node.figures().slots().getAsInt()));
         return badged || keys.isEmpty()
                 ? List.of(slots, "")
-                : List.of(slots + " · " + messages.get("keys", quantities.brief(keys.getAsLong())), slots);
+                : List.of(slots + " · " + messages.get("keys", quantities.brief(keys.getAsLong())), slots, "");
     }
 }

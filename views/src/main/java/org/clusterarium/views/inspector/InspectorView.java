@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
+import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
@@ -21,6 +21,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
 import org.clusterarium.views.inspector.InspectorViewModel.Section;
+import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.words.Messages;
 
 /** The inspector: label and value of every field, each value selectable and each section copyable. */
@@ -79,7 +80,7 @@ public final class InspectorView extends ScrollPane {
     private final class SectionBox extends VBox {
         private final Label title = new Label();
         private final GridPane grid = new GridPane();
-        private final List<TextField> values = new ArrayList<>();
+        private final List<CopyableText> values = new ArrayList<>();
         private List<String> labels = List.of();
         private Optional<Section> shown = Optional.empty();
 
@@ -136,10 +137,9 @@ public final class InspectorView extends ScrollPane {
                 Label name = new Label(field.label());
                 name.getStyleClass().add("field-name");
                 name.setTooltip(new Tooltip(field.help()));
-                TextField value = new TextField();
-                value.setEditable(false);
-                value.getStyleClass().add("field-value");
-                value.setAccessibleText(field.label());
+                CopyableText value = new CopyableText("");
+                GridPane.setValignment(name, VPos.TOP);
+
                 value.setAccessibleHelp(field.help());
                 name.setLabelFor(value);
                 grid.addRow(values.size(), name, value);

@@ -25,6 +25,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.investigate.Report.Arrangement;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
@@ -82,7 +83,7 @@ public final class InvestigationView extends StackPane {
         filter.setMinWidth(USE_PREF_SIZE);
         filter.setPrefColumnCount(7);
         filter.setPromptText(texts.get("filter"));
-        filter.setAccessibleText(texts.get("filter"));
+        Spoken.name(filter, texts.get("filter"));
         filter.textProperty().subscribe(text -> arrange(true));
         Button refresh = button("refresh", "mdi2r-refresh", viewModel::ask);
         Button save = button(

@@ -18,6 +18,7 @@ import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowCommand.Arguments;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.key.KeyDetailsView;
 import org.clusterarium.views.key.KeyDetailsViewModel;
 import org.clusterarium.views.page.CopyableText;
@@ -66,6 +67,7 @@ public final class SlowLogSubject implements Subject {
         ChoiceBox<Arguments> arguments =
                 new Choice<>(List.of(Arguments.values()), one -> texts.get("arguments." + one));
         arguments.setId("slowlog-arguments");
+        Spoken.name(arguments, texts.get("arguments.name"));
         Hint.explain(arguments, texts.get("arguments.help"));
         arguments.valueProperty().subscribe((before, now) -> {
             shown = now;
@@ -73,6 +75,7 @@ public final class SlowLogSubject implements Subject {
         });
         ChoiceBox<Integer> period = new Choice<>(PERIODS_MINUTES, this::period);
         period.setId("slowlog-period");
+        Spoken.name(period, texts.get("period.name"));
         period.valueProperty().subscribe((before, now) -> {
             minutes = now;
             again.run();

@@ -23,6 +23,7 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.key.KeyDetailsViewModel.Shown;
 import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.page.Fields;
@@ -166,7 +167,7 @@ public final class KeyDetailsView extends VBox {
         TextField field = new TextField(text);
         field.setId("key-text");
         field.setPromptText(texts.get(prompt));
-        field.setAccessibleText(texts.get(prompt));
+        Spoken.name(field, texts.get(prompt));
         field.setOnAction(event -> then.accept(field.getText()));
         HBox.setHgrow(field, Priority.ALWAYS);
         fill(field, button("save", () -> then.accept(field.getText())));
@@ -234,7 +235,7 @@ public final class KeyDetailsView extends VBox {
         TextField field = new TextField();
         field.setId("key-find");
         field.setPromptText(texts.get("find." + type));
-        field.setAccessibleText(texts.get("find." + type));
+        Spoken.name(field, texts.get("find." + type));
         field.setOnAction(event -> viewModel.find(field.getText()));
         return field;
     }

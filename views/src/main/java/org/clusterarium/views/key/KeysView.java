@@ -13,6 +13,7 @@ import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.words.InvestigationWords;
@@ -45,7 +46,7 @@ public final class KeysView extends StackPane {
         details = new KeyDetailsView(key, language);
         pattern.setId("key-pattern");
         pattern.setPromptText(texts.get("pattern"));
-        pattern.setAccessibleText(texts.get("pattern"));
+        Spoken.name(pattern, texts.get("pattern"));
         pattern.setOnAction(event -> look());
         HBox.setHgrow(pattern, Priority.ALWAYS);
         start.setId("key-search");

@@ -20,6 +20,7 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.LargeKey;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.investigate.Row;
@@ -29,6 +30,7 @@ import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.InvestigationWords.Summary;
 import org.clusterarium.views.words.KeySpaceWords;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.ReasonWords;
 
 /** The page about all keys: what takes the memory, and which keys are hot. */
 public final class KeySpaceView extends StackPane {
@@ -174,7 +176,9 @@ public final class KeySpaceView extends StackPane {
             clear();
             page.note(List.of());
         });
-        state.failure().ifPresent(reason -> page.note(List.of(reason)));
+        state.failure()
+                .ifPresent(
+                        failure -> page.note(List.of(new ReasonWords(texts.locale(), NodeId::shortForm).of(failure))));
     }
 
     /** Details of another deployment could lead to a plan for it. */

@@ -10,7 +10,6 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.KeySource;
 import org.clusterarium.model.keyspace.ReadingProgress;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ public final class KeySpaceViewModel {
      * @param failure why the last reading found nothing
      */
     public record State(
-            Optional<KeyInventory> keys, Optional<KeyReport> before, boolean isReading, Optional<String> failure) {
+            Optional<KeyInventory> keys, Optional<KeyReport> before, boolean isReading, Optional<Throwable> failure) {
         static final State NOTHING = new State(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
@@ -72,7 +71,7 @@ public final class KeySpaceViewModel {
                                                     state.get().keys(),
                                                     state.get().before(),
                                                     false,
-                                                    Optional.of(Failures.message(failure))));
+                                                    Optional.of(failure)));
                         }
                     }));
         });

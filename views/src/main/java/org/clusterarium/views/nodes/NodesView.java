@@ -2,17 +2,19 @@ package org.clusterarium.views.nodes;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-import javafx.collections.transformation.SortedList;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
@@ -22,9 +24,11 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.NodeVitals;
 import org.clusterarium.views.control.NodeGlyph;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -40,6 +44,10 @@ public final class NodesView extends StackPane {
     private static final double BOLD = 1.1;
     /** The sign of a node beside its role. */
     private static final double GLYPH_EM = 1.6;
+    /** As in the style sheet. */
+    private static final double ROW_EM = 2;
+    /** Header, scroll bar and margins. */
+    private static final double AROUND_EM = 5.8;
     /** Figures grow. */
     private static final String SHORTEST = "99,999";
     /** The longest texts: to measure one takes as long as to draw it. */
@@ -72,11 +80,15 @@ public final class NodesView extends StackPane {
                 .add(Objects.requireNonNull(NodesView.class.getResource("Nodes.css"))
                         .toExternalForm());
         table.setId("nodes-table");
+        Spoken.name(table, texts.get("title"));
         table.getStyleClass().add("nodes-table");
         table.setPlaceholder(new Label(texts.get("none")));
         add("shard", NodeRow::shard, row -> row.shard() < 0 ? "" : Integer.toString(row.shard() + 1));
         add("name", NodeRow::name, NodeRow::name);
-        add("role", NodeRow::isMaster, row -> texts.get(row.isMaster() ? "master" : "replica"));
+        add(
+                "role",
+                NodeRow::isMaster,
+                row -> texts.get(!row.answers() ? "silent" : row.isMaster() ? "master" : "replica"));
         add("slots", NodeRow::slots, row -> row.slots() == 0 ? "" : quantities.count(row.slots()));
         add(
                 "keys",
@@ -91,7 +103,7 @@ public final class NodesView extends StackPane {
         add(
                 "answer",
                 row -> row.answers() ? row.answer().orElse(-1) : Long.MAX_VALUE,
-                row -> row.answers() ? text(row.answer(), quantities::millis) : texts.get("silent"));
+                row -> text(row.answer(), quantities::millis));
         add("worst", row -> row.worstAnswer().orElse(-1), row -> text(row.worstAnswer(), quantities::millis));
         add("version", NodeRow::version, NodeRow::version);
         addVital("clients", NodeVitals::clients, quantities::count);
@@ -104,14 +116,16 @@ public final class NodesView extends StackPane {
                 vitals -> hundredths(vitals.fragmentation()),
                 ratio -> String.format(texts.locale(), "%.2f", ratio / 100.0));
         table.setTableMenuButtonVisible(true);
-        SortedList<NodeRow> sorted = new SortedList<>(rows);
-        sorted.comparatorProperty().bind(table.comparatorProperty());
-        table.setItems(sorted);
+        table.setItems(rows);
+        table.setSortPolicy(all -> {
+            show(viewModel.rows().get(), false);
+            return true;
+        });
         Parts.show(ruler, false);
         getChildren().setAll(table, ruler);
         updates = Subscription.combine(
                 ruler.fontProperty().subscribe(font -> isFitted = false),
-                viewModel.rows().subscribe(this::show),
+                viewModel.rows().subscribe(now -> show(now, table.isHover())),
                 table.getSelectionModel().selectedItemProperty().subscribe(chosen -> {
                     if (chosen != null && !isShowing) {
                         selection.node().set(Optional.of(chosen.id()));
@@ -154,7 +168,11 @@ public final class NodesView extends StackPane {
             @Override
             protected void updateItem(@Nullable NodeRow row, boolean empty) {
                 super.updateItem(row, empty);
-                setText(empty || row == null ? "" : text.apply(row));
+                // what a silent node said last is no longer true
+                setText(
+                        row == null || !row.answers() && !WORDS.contains(id) && !id.equals("slots")
+                                ? ""
+                                : text.apply(row));
                 if (id.equals("role")) {
                     setGraphic(row == null ? null : glyph);
                     Optional.ofNullable(row).ifPresent(one -> glyph.show(one.isMaster(), !one.answers(), one.shard()));
@@ -164,8 +182,8 @@ public final class NodesView extends StackPane {
             }
         });
         table.getColumns().add(column);
-        widths.add(() -> column.setPrefWidth(rows.stream()
-                .map(text)
+        widths.add(() -> column.setPrefWidth(Stream.concat(
+                        rows.stream().map(text), Stream.of(id.equals("role") ? texts.get("silent") : ""))
                 .sorted(Comparator.comparing(String::length).reversed())
                 .limit(MOST_MEASURED)
                 .mapToDouble(one -> width(one)
@@ -200,10 +218,21 @@ public final class NodesView extends StackPane {
         updates.unsubscribe();
     }
 
-    private void show(List<NodeRow> now) {
+    /** The height at which all rows are visible, in pixels. */
+    public double wantedHeight() {
+        return (rows.size() * ROW_EM + AROUND_EM) * ruler.getFont().getSize();
+    }
+
+    /** @param keepsOrder while the pointer is over the table: a click must not hit another node */
+    private void show(List<NodeRow> now, boolean keepsOrder) {
         NodeRow chosen = table.getSelectionModel().getSelectedItem();
         isShowing = true;
-        rows.setAll(now);
+        Map<NodeId, Integer> places = new HashMap<>();
+        rows.forEach(row -> places.put(row.id(), places.size()));
+        Comparator<NodeRow> order = keepsOrder
+                ? Comparator.comparing(row -> places.getOrDefault(row.id(), places.size()))
+                : Objects.requireNonNullElse(table.getComparator(), (_, _) -> 0);
+        rows.setAll(now.stream().sorted(order).toList());
         boolean isTold = now.stream().anyMatch(row -> row.vitals().isPresent());
         if (isTold != hasVitals) {
             hasVitals = isTold;

@@ -14,6 +14,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.words.Messages;
 
 /** Asks for the name of the deployment before something that could hurt. Esc leaves it. */
@@ -36,6 +37,8 @@ public final class ConfirmView extends StackPane {
                         .toExternalForm());
         Label title = new Label(texts.get("confirm.title"));
         title.getStyleClass().add("operation-dialog-title");
+        Dialogs.announce(this, title);
+        question.setLabelFor(name);
         question.setWrapText(true);
         name.setId("operation-confirm-name");
         name.textProperty().bindBidirectional(model.typed());

@@ -6,6 +6,7 @@ import java.util.Objects;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -49,6 +50,8 @@ public final class OperationStrip extends VBox {
                         Objects.requireNonNull(OperationStrip.class.getResource("Operation.css"))
                                 .toExternalForm());
         setMinWidth(0);
+        setAccessibleRole(AccessibleRole.TOOL_BAR);
+        setAccessibleText(context.messages().get("strip.name"));
         subscription = Subscription.combine(
                 shape.folded().subscribe((before, after) -> arrange()),
                 model.left().left().subscribe(value -> arrange()),

@@ -11,6 +11,7 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationStep;
 import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
@@ -109,6 +110,12 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
     /** Whether nothing happens any more unless another operation begins. */
     public boolean isOver() {
         return phase() == OperationPhase.DONE || phase() == OperationPhase.CANCELLED;
+    }
+
+    /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner. */
+    public boolean canBeTakenBack() {
+        return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)
+                && progress.state().operation().plan().kind() != PlanKind.CREATE;
     }
 
     /** Whether it stands still and waits for a decision. */

@@ -18,7 +18,6 @@ import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.StepStatus;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.DetailsScroll;
@@ -118,6 +117,7 @@ final class RunningView extends VBox {
         phase.setTone(tone(now));
         title.setText(words.get("kind." + plan.kind().name().toLowerCase(Locale.ROOT)));
         bar.setProgress(operation.fraction());
+        bar.setAccessibleText(title.getText());
         Pill.setTone(bar, tone(now));
         figures.setWordings(figures(words, operation));
         Parts.show(pace, model.hasPace());
@@ -181,8 +181,7 @@ final class RunningView extends VBox {
         Button back = helped("running.back", "mdi2u-undo-variant", model::takeBack);
         Button undo = helped("running.undo", "mdi2u-undo-variant", model::takeBack);
         Button close = context.button("running.close", "", model::dismiss);
-        // to take a new cluster back would leave its slots without an owner
-        boolean hasWayBack = operation.progress().state().operation().plan().kind() != PlanKind.CREATE;
+        boolean hasWayBack = operation.canBeTakenBack();
         resume.getStyleClass().add("accent");
         retry.getStyleClass().add("accent");
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);

@@ -22,7 +22,7 @@ public final class Fields extends GridPane {
         label.getStyleClass().add("muted");
         GridPane.setValignment(label, VPos.TOP);
         CopyableText text = new CopyableText(value);
-        text.setAccessibleText(name);
+
         label.setLabelFor(text);
         addRow(getRowCount(), label, text);
     }

@@ -20,6 +20,8 @@ import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.investigate.Table.Column;
 import org.clusterarium.model.investigate.Table.Unit;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.InvestigationWords;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +40,18 @@ public final class ResultTable extends TableView<List<Object>> {
     private Table shown = new Table(List.of(), List.of());
     private Optional<Table> waiting = Optional.empty();
     private boolean isRenewing;
+    /** Has the font of the table, at every zoom. */
+    private final Label ruler = new Label();
 
     public ResultTable(InvestigationWords words) {
         this.words = words;
         setId("result-table");
+        Spoken.name(this, words.tableName());
         getStyleClass().add("result-table");
         setPlaceholder(new Label(""));
+        Parts.show(ruler, false);
+        skinProperty().subscribe((before, skin) -> getChildren().add(ruler));
+        ruler.fontProperty().subscribe(font -> grow(shown));
         SortedList<List<Object>> sorted = new SortedList<>(rows);
         sorted.comparatorProperty().bind(comparatorProperty());
         setItems(sorted);
@@ -157,7 +165,7 @@ public final class ResultTable extends TableView<List<Object>> {
                     .orElse(0);
             double em = Math.clamp(
                     EM_PER_LETTER * Math.max(letters, column.getText().length() + 2) + 2, SHORTEST_EM, LONGEST_EM);
-            double width = em * new Label().getFont().getSize();
+            double width = em * ruler.getFont().getSize();
             if (column.getPrefWidth() < width) {
                 column.setPrefWidth(width);
             }

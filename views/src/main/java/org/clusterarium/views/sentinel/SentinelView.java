@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -90,6 +91,8 @@ public final class SentinelView extends VBox {
         });
         card.getChildren().add(actions);
         card.getStyleClass().add("sentinel-card");
+        card.setAccessibleRole(AccessibleRole.TEXT);
+        card.setFocusTraversable(true);
         card.setAccessibleText(master.name() + ". " + master.verdict());
         return card;
     }

@@ -22,6 +22,7 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.fleet.FleetViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -39,12 +40,14 @@ final class AnswerView extends HBox {
     private final StackPane sign = new StackPane();
     private final Label answer = new Label();
     private final MomentView next;
+    private final FleetViewModel fleet;
     private final Subscription updates;
 
     /** @param next what happens now, and what it waits for */
-    AnswerView(HealthViewModel health, MomentViewModel moment, MomentView next, Messages messages) {
-        this.health = health;
-        this.moment = moment;
+    AnswerView(WindowViewModel window, MomentView next, Messages messages) {
+        health = window.health();
+        moment = window.moment();
+        fleet = window.fleet();
         this.next = next;
         this.messages = messages;
         words = new HealthWords(messages.locale(), ZoneId.systemDefault());
@@ -63,7 +66,9 @@ final class AnswerView extends HBox {
         VBox words = new VBox(state, answer, next);
         HBox.setHgrow(words, Priority.ALWAYS);
         getChildren().setAll(sign, words);
-        updates = health.standing().subscribe(this::show);
+        updates = health.standing()
+                .subscribe(this::show)
+                .and(fleet.rows().subscribe(() -> show(health.standing().get())));
     }
 
     void dispose() {
@@ -75,7 +80,12 @@ final class AnswerView extends HBox {
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);
-            state.setText(words.name(now));
+            String since = moment.deployment()
+                    .get()
+                    .filter(shown -> moment.live().get() && shown.remote().isPresent())
+                    .map(shown -> fleet.since(shown, now, messages.locale()))
+                    .orElse("");
+            state.setText((words.name(now) + " " + since).strip());
             FontIcon icon = mark.icon();
             Pill.setTone(icon, mark.tone());
             sign.getChildren().setAll(icon);
@@ -83,7 +93,7 @@ final class AnswerView extends HBox {
             String reason = words.reason(known, NodeNames.of(moment.snapshot().get()));
             answer.setText(reason.isEmpty() ? words.meaning(now) : reason);
             Hint.explain(state, messages.get("health.help"));
-            state.setAccessibleText(words.name(now) + ": " + answer.getText());
+            state.setAccessibleText(state.getText() + ": " + answer.getText());
         });
     }
 

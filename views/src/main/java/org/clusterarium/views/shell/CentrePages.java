@@ -6,6 +6,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
+import javafx.util.Subscription;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Parts;
@@ -22,6 +23,7 @@ final class CentrePages extends StackPane implements FrameView {
 
     private final TopologyView topology;
     private final BeliefsView beliefs;
+    private final Subscription updates;
 
     /** @param isCluster whether nodes believe anything about each other */
     CentrePages(TopologyView topology, BeliefsView beliefs, ObservableValue<Boolean> isCluster, Messages messages) {
@@ -38,7 +40,7 @@ final class CentrePages extends StackPane implements FrameView {
             Parts.show(toBeliefs, hasRoom && isCluster.getValue());
         };
         widthProperty().subscribe(width -> arrange.run());
-        isCluster.subscribe(is -> {
+        updates = isCluster.subscribe(is -> {
             arrange.run();
             if (!is) {
                 select("topology");
@@ -46,6 +48,15 @@ final class CentrePages extends StackPane implements FrameView {
         });
         getChildren().setAll(topology, beliefs);
         select("topology");
+    }
+
+    void dispose() {
+        updates.unsubscribe();
+    }
+
+    /** Of the page that is shown. */
+    Node canvas() {
+        return (beliefs.isVisible() ? beliefs : topology).lookup(".canvas-view");
     }
 
     String selected() {
@@ -71,8 +82,7 @@ final class CentrePages extends StackPane implements FrameView {
         button.setTooltip(new Tooltip(messages.get("action.show." + page)));
         button.setOnAction(event -> {
             select(page);
-            Node shown = beliefs.isVisible() ? beliefs : topology;
-            shown.lookup(".canvas-view").requestFocus();
+            canvas().requestFocus();
         });
         return button;
     }

@@ -18,6 +18,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
+import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,11 @@ final class CommandPaletteView extends StackPane {
         field.setId("palette-field");
         field.setPromptText(messages.get("palette.prompt"));
         field.textProperty().bindBidirectional(viewModel.filter());
-        field.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        Spoken.name(field, messages.get("palette.prompt"));
+        Spoken.name(list, messages.get("palette.button"));
+        Dialogs.announce(this, new Label(messages.get("palette.button")));
+        addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        list.addEventFilter(KeyEvent.ANY, this::typeOn);
         list.setId("palette-list");
         list.setFocusTraversable(false);
         Label none = new Label(messages.get("palette.nothing"));
@@ -77,6 +83,19 @@ final class CommandPaletteView extends StackPane {
     private void show(List<WindowAction> matches) {
         list.getItems().setAll(matches);
         list.getSelectionModel().selectFirst();
+        field.setAccessibleHelp(matches.isEmpty() ? null : matches.getFirst().name());
+    }
+
+    /** The list has the focus while the user chooses, so that screen readers tell each action. Letters still go to the field. */
+    private void typeOn(KeyEvent event) {
+        boolean isLetter = event.getEventType() == KeyEvent.KEY_TYPED
+                && event.getCharacter().chars().noneMatch(Character::isISOControl);
+        if (isLetter || event.getEventType() == KeyEvent.KEY_PRESSED && event.getCode() == KeyCode.BACK_SPACE) {
+            field.requestFocus();
+            field.end();
+            field.fireEvent(event.copyFor(field, field));
+            event.consume();
+        }
     }
 
     private void onKey(KeyEvent event) {
@@ -101,6 +120,7 @@ final class CommandPaletteView extends StackPane {
             int next = Math.floorMod(list.getSelectionModel().getSelectedIndex() + step, size);
             list.getSelectionModel().select(next);
             list.scrollTo(next);
+            list.requestFocus();
         }
     }
 
@@ -141,6 +161,7 @@ final class CommandPaletteView extends StackPane {
             super.updateItem(action, empty);
             if (empty || action == null) {
                 setGraphic(null);
+                setAccessibleText(null);
                 pseudoClassStateChanged(IMPOSSIBLE, false);
                 return;
             }
@@ -150,6 +171,7 @@ final class CommandPaletteView extends StackPane {
             key.setText(action.obstacle().or(() -> shortcut).orElse(""));
             pseudoClassStateChanged(IMPOSSIBLE, action.obstacle().isPresent());
             setGraphic(line);
+            setAccessibleText(Spoken.words(line));
         }
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -113,6 +114,16 @@ final class DeploymentView extends VBox {
     /** Puts the wizards about a host or node into its context menu. */
     void offer(WizardDialogs wizards) {
         picture.offer(wizards);
+    }
+
+    /** The strip about changes. */
+    Node strip() {
+        return strip;
+    }
+
+    /** Where to find what {@link #selectTab} has shown. */
+    Node part(String name) {
+        return body.getChildren().contains(picture) ? picture.part(name) : body;
     }
 
     TimelineViewModel timeline() {

@@ -22,6 +22,8 @@ final class FramePace {
     enum Audience {
         NOBODY,
         SOMEBODY,
+        /** A user who has asked for reduced motion: what changes by itself does so in steps, once a second. */
+        WITHOUT_MOTION,
         /** They watch without touching anything. */
         CLASS
     }
@@ -63,6 +65,9 @@ final class FramePace {
         long untouched = nowNanos - stirredNanos;
         if (audience == Audience.NOBODY) {
             return untouched > CALM_AFTER ? UNSEEN_CALM : UNSEEN;
+        }
+        if (audience == Audience.WITHOUT_MOTION && untouched > SECOND) {
+            return SECOND;
         }
         if (hasDevice) {
             return 0;

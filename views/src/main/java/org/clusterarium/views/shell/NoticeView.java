@@ -43,7 +43,13 @@ final class NoticeView extends HBox {
         step.setId("notice-step");
         step.setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(icon, text, step, close);
-        timer.setOnFinished(event -> window.dismissNotice());
+        timer.setOnFinished(event -> {
+            if (isHover()) {
+                timer.playFromStart();
+            } else {
+                window.dismissNotice();
+            }
+        });
         updates = window.notice().subscribe(this::show);
     }
 

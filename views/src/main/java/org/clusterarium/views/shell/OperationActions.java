@@ -9,6 +9,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.operation.Cargo;
 import org.clusterarium.views.operation.OperationStrip;
+import org.clusterarium.views.operation.OperationSummary;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -53,6 +54,17 @@ final class OperationActions {
                 "",
                 () -> obstacle(model.running().isUnderWay(), "obstacle.noOperation"),
                 model.running()::cancel);
+        registry.add(
+                "operation.undo",
+                "",
+                () -> obstacle(
+                        model.running()
+                                .shown()
+                                .get()
+                                .filter(OperationSummary::canBeTakenBack)
+                                .isPresent(),
+                        "obstacle.noOperation"),
+                model.running()::takeBack);
         registry.addAll(this::files);
         registry.addAll(this::moves);
     }

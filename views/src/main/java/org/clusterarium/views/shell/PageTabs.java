@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.layout.Region;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class PageTabs extends TabPane {
     PageTabs(List<DeploymentPage> pages, DeploymentPage.Context context, Messages names) {
         this.context = context;
         setId("page-tabs");
+        Spoken.name(this, names.get("tab.name"));
         getStyleClass().add("page-tabs");
         setMaxHeight(USE_PREF_SIZE);
         for (DeploymentPage page : pages) {

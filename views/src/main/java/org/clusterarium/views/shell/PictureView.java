@@ -51,7 +51,7 @@ final class PictureView extends StackPane {
 
     private static final double SENTINELS_FROM = 0.5;
 
-    private static final double NODES_FROM = 0.54;
+    private static final double LEAST_ABOVE_NODES = 0.4;
 
     private static final double SIDE_FROM = 0.68;
 
@@ -87,6 +87,9 @@ final class PictureView extends StackPane {
     private final FuturesViewModel futures;
     private Optional<OtherFutureView> other = Optional.empty();
     private Optional<NodesView> nodes = Optional.empty();
+    /** Where the table of nodes begins, so that all its rows are visible. */
+    private double nodesFrom = HALF;
+
     private boolean isOverview;
     private boolean isAboutSlots;
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -128,9 +131,11 @@ final class PictureView extends StackPane {
         all = split("left", Orientation.HORIZONTAL, LEFT_TO, left, right);
         SplitPane.setResizableWithParent(left, false);
         VBox.setVgrow(all, Priority.ALWAYS);
-        answer = new AnswerView(window.health(), window.moment(), sentence, messages);
+        answer = new AnswerView(window, sentence, messages);
         sheet = new VBox(all);
-        getChildren().setAll(sheet);
+        RoomyPane room = new RoomyPane(window, sheet);
+        subscriptions.add(room::dispose);
+        getChildren().setAll(room);
         heightProperty().subscribe(height -> answer.setBrief(height.doubleValue() < LOW_BELOW_EM * window.em()));
         subscriptions.add(window.presenting().subscribe(this::present));
         subscriptions.add(
@@ -189,7 +194,7 @@ final class PictureView extends StackPane {
         if (hasTable && nodes.isEmpty()) {
             nodes = Optional.of(nodes());
         }
-        nodes.ifPresent(table -> show(centre, table, hasTable, "overview", NODES_FROM));
+        nodes.ifPresent(table -> show(centre, table, hasTable, "overview", nodesFrom));
     }
 
     private NodesView nodes() {
@@ -317,7 +322,14 @@ final class PictureView extends StackPane {
     }
 
     void pulse(long elapsedWallMicros) {
-        nodes.filter(centre.getItems()::contains).ifPresent(table -> table.pulse(elapsedWallMicros));
+        nodes.filter(centre.getItems()::contains).ifPresent(table -> {
+            table.pulse(elapsedWallMicros);
+            double wanted = Math.max(LEAST_ABOVE_NODES, 1 - table.wantedHeight() / centre.getHeight());
+            if (wanted != nodesFrom) {
+                nodesFrom = wanted;
+                centre.setDividerPositions(window.split("overview", wanted));
+            }
+        });
         window.simulating().expectFork();
         if (window.compared().get().isPresent()) {
             futures.pulse(elapsedWallMicros);
@@ -338,6 +350,16 @@ final class PictureView extends StackPane {
         }
     }
 
+    /** The part that a page, or a choice of {@link #select}, is about. */
+    Node part(String name) {
+        return switch (name) {
+            case "state" -> answer;
+            case "topology", "beliefs" -> centrePages.canvas();
+            case "slotmap", "slots", "keys", "bytes", "traffic" -> slotMap.lookup(".canvas-view");
+            default -> column;
+        };
+    }
+
     /** What the centre shows, and the colours of the slots. */
     List<String> shown() {
         return List.of(centrePages.selected(), slotMap.colour());
@@ -350,6 +372,7 @@ final class PictureView extends StackPane {
 
     void dispose() {
         subscriptions.forEach(Subscription::unsubscribe);
+        centrePages.dispose();
         hosts.dispose();
         sentinels.dispose();
         nodes.ifPresent(NodesView::dispose);

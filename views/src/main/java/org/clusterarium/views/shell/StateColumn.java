@@ -48,7 +48,7 @@ final class StateColumn extends StackPane {
         VBox.setVgrow(story, Priority.ALWAYS);
         next = new NextFailureView(
                 window.simulating().whatIf(of.language()).losses(), of.texts(WhatIfView.class, "WhatIf"));
-        VBox both = new VBox(findings, next, story);
+        VBox both = new VBox(next, findings, story);
         both.getStyleClass().add("state-column");
         ScrollPane overview = DeploymentPages.scrolling(both);
         Messages inspectorTexts = of.texts(InspectorView.class, "Inspector");

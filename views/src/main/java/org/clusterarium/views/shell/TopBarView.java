@@ -1,5 +1,6 @@
 package org.clusterarium.views.shell;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
@@ -19,6 +21,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.util.Subscription;
+import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -33,6 +36,7 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.doctor.HealthMark;
+import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -40,14 +44,16 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The top bar: what is watched and how it is, what may be done with it, the search, and the settings of the window. */
 final class TopBarView extends HBox {
     private static final double TERSE_BELOW_EM = 80;
+    private static final PseudoClass SWITCH = PseudoClass.getPseudoClass("switch");
 
     private final WindowViewModel window;
     private final TopBarViewModel viewModel;
     private final Messages messages;
+    private final HealthWords words;
     private final FleetButton fleet;
     private final MenuButton picker = new MenuButton();
     private final Pill simulated;
-    private final Pill mode = new Pill("", Tone.MUTED);
+    private final Button mode = new Button();
     private final Pill label = new Pill("", Tone.MUTED);
     private final ConnectionDialogs dialogs;
     private final Button palette = new Button();
@@ -60,6 +66,7 @@ final class TopBarView extends HBox {
         this.window = window;
         this.dialogs = dialogs;
         this.messages = messages;
+        words = new HealthWords(messages.locale(), ZoneId.systemDefault());
         viewModel = new TopBarViewModel(window.moment());
         simulated = new Pill(messages.get("moment.simulated"), Tone.MUTED);
         getStyleClass().add("top-bar");
@@ -70,7 +77,9 @@ final class TopBarView extends HBox {
         picker.setOnShowing(event -> updatePicker());
         Hint.explain(picker, messages.get("picker.help"));
         mode.setId("mode-pill");
-        mode.setOnMouseClicked(event -> dialogs.toggleMode());
+        mode.getStyleClass().addAll("pill", "pill-button");
+        mode.setMinWidth(USE_PREF_SIZE);
+        mode.setOnAction(event -> dialogs.toggleMode());
         label.setId("label-pill");
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
@@ -121,6 +130,9 @@ final class TopBarView extends HBox {
 
     /** The state is put into words on the page of the state. */
     private void showState(Optional<Standing> standing) {
+        picker.setAccessibleHelp(
+                standing.map(known -> words.name(known.health().state()) + ". ").orElse("")
+                        + messages.get("picker.help"));
         picker.setGraphic(standing.map(known -> {
                     HealthMark mark = HealthMark.of(known.health().state());
                     FontIcon icon = mark.icon();
@@ -179,13 +191,23 @@ final class TopBarView extends HBox {
     private void show(Pills pills) {
         updateWork();
         appear(picker, true);
-        appear(mode, true);
+        appear(mode, pills.mode().isPresent());
         appear(simulated, pills.simulated());
         fit();
         appear(label, pills.label() != ConnectionLabel.NONE);
         label.setText(pills.label().name());
         pills.mode().ifPresent(known -> {
-            mode.setTone(known == ConnectionMode.OPERATE ? Tone.INFO : Tone.MUTED);
+            Pill.setTone(mode, known == ConnectionMode.OPERATE ? Tone.INFO : Tone.MUTED);
+            boolean isSwitch = dialogs.current().isPresent();
+            mode.setFocusTraversable(isSwitch);
+            mode.pseudoClassStateChanged(SWITCH, isSwitch);
+            mode.setGraphic(
+                    isSwitch
+                            ? new FontIcon(
+                                    known == ConnectionMode.OPERATE
+                                            ? "mdi2l-lock-open-variant-outline"
+                                            : "mdi2l-lock-outline")
+                            : null);
             String key = "mode." + known.name().toLowerCase(Locale.ROOT);
             mode.setText(messages.get(key));
             Hint.explain(mode, messages.get(key + ".help"));
@@ -200,7 +222,7 @@ final class TopBarView extends HBox {
     private void updatePicker() {
         picker.setText(current()
                 // a pill says that it is simulated
-                .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown))
+                .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown, messages))
                 .orElse(messages.get("picker.none")));
         picker.getItems().setAll(window.deployments().stream().map(this::item).toList());
         window.connections().get().ifPresent(this::addConnections);
@@ -244,6 +266,10 @@ final class TopBarView extends HBox {
         dialogs.current()
                 .ifPresent(connection -> items.add(item(
                         messages.get("picker.disconnect", connection.settings().name()), dialogs::disconnect)));
+        submenu("edit", connections.saved(), saved -> item(saved.name(), () -> dialogs.edit(saved)))
+                .ifPresent(items::add);
+        submenu("copy", connections.saved(), saved -> item(saved.name(), () -> dialogs.copy(saved)))
+                .ifPresent(items::add);
         submenu(
                         "forget",
                         closed,
@@ -282,9 +308,15 @@ final class TopBarView extends HBox {
     }
 
     private MenuItem item(Deployment deployment) {
-        MenuItem item = new MenuItem(title(deployment));
+        // the word is for screen readers, and for users who do not know the signs yet
+        Optional<HealthState> state = window.fleet().state(deployment);
+        String label =
+                deployment.remote().map(remote -> labelOf(remote.settings())).orElse("");
+        MenuItem item = new MenuItem(title(deployment, messages)
+                + label
+                + state.map(known -> " · " + words.name(known)).orElse(""));
         item.setMnemonicParsing(false);
-        window.fleet().state(deployment).map(HealthMark::of).ifPresent(mark -> {
+        state.map(HealthMark::of).ifPresent(mark -> {
             FontIcon icon = mark.icon();
             Pill.setTone(icon, mark.tone());
             item.setGraphic(icon);
@@ -293,7 +325,8 @@ final class TopBarView extends HBox {
         return item;
     }
 
-    private String title(Deployment deployment) {
+    /** Its name, and what kind it is. */
+    static String title(Deployment deployment, Messages messages) {
         String kind = deployment.kind().name().toLowerCase(Locale.ROOT);
         return messages.get("kind." + kind, deployment.name());
     }

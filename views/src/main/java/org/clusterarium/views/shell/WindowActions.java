@@ -30,6 +30,9 @@ final class WindowActions {
 
         void openPalette();
 
+        /** Moves the focus: 1 to the next region of the window, -1 to the one before. */
+        void toRegion(int step);
+
         /** Puts a picture of the window into the clipboard. */
         void copyPicture();
 
@@ -80,7 +83,7 @@ final class WindowActions {
         MomentViewModel moment = window.moment();
         TimelineSteps steps = new TimelineSteps(moment);
         registry.add("pause", "Space", this::needsDeployment, moment::togglePlaying);
-        registry.add("live", "End", this::needsPresent, moment::goLive);
+        registry.add("live", "Shortcut+L End", this::needsPresent, moment::goLive);
         registry.add("back", "Left", this::needsDeployment, steps::back);
         registry.add("forward", "Right", this::needsPast, steps::forward);
         registry.add("previousEvent", "Shift+Left", this::needsDeployment, reach::toPreviousEvent);
@@ -216,6 +219,8 @@ final class WindowActions {
     private void addViews(Reach reach) {
         registry.add("palette", "Shortcut+K F1", reach::openPalette);
         registry.add("fleet", "Shortcut+0", () -> window.show(new Page.All()));
+        registry.add("nextRegion", "F6", () -> reach.toRegion(1));
+        registry.add("previousRegion", "Shift+F6", () -> reach.toRegion(-1));
         registry.add("present", "F11", window::present);
         registry.add("copyPicture", "Shortcut+Shift+C", reach::copyPicture);
         registry.add(
@@ -332,7 +337,7 @@ final class WindowActions {
     private WindowAction watch(Deployment deployment) {
         return new WindowAction(
                 "watch" + deployment.name(),
-                messages.get("action.watch", deployment.name()),
+                messages.get("action.watch", TopBarView.title(deployment, messages)),
                 List.of(),
                 Optional.empty(),
                 () -> window.watch(deployment));

@@ -7,8 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
-import javafx.scene.Scene;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -42,6 +41,9 @@ final class WindowContent extends StackPane {
     private Optional<ConfirmView> confirmation = Optional.empty();
     private final DragGhost ghost;
     private final ActionRegistry registry;
+    private final BorderPane page = new BorderPane();
+    private final KeyboardFocus focus = new KeyboardFocus(this, page, this::hasDialog);
+    private final KeyboardAids aids = new KeyboardAids(this, focus::isKeyboardUsed);
     private Optional<LessonView> lesson = Optional.empty();
     private Optional<PresentationFoot> foot = Optional.empty();
     private Optional<FleetView> fleet = Optional.empty();
@@ -71,17 +73,21 @@ final class WindowContent extends StackPane {
         topBar.offer(wizards);
         dialogs.setOnCreate(wizards::createWhenConnected);
         notice = new NoticeView(window, messages);
-        BorderPane page = new BorderPane(body);
+
         page.getStyleClass().add("window-page");
         emptyNodes = new EmptyNodesBar(window, messages, wizards::create);
         page.setTop(new VBox(topBar, emptyNodes));
+        // the Tab key visits the parts in the order in which they were added
+        page.setCenter(body);
+        // large text must not make the content wider than the window
+        page.setMinSize(0, 0);
+        setMinSize(0, 0);
         StackPane.setAlignment(notice, Pos.BOTTOM_CENTER);
         getStyleClass().add("window-content");
         getChildren().setAll(page, dialogs, wizards, notice, ghost);
         subscriptions.add(window.page().subscribe(this::showPage));
-        subscriptions.add(sceneProperty()
-                .flatMap(Scene::focusOwnerProperty)
-                .subscribe((before, after) -> keepFromCovered(page, before, after)));
+        subscriptions.add(focus::dispose);
+        subscriptions.add(aids::dispose);
         subscriptions.add(window.presenting().subscribe(isPresenting -> {
             Parts.show(topBar, !isPresenting);
             foot = isPresenting ? Optional.of(new PresentationFoot(window, language)) : Optional.empty();
@@ -97,25 +103,21 @@ final class WindowContent extends StackPane {
                     && after.isEmpty()
                     && window.staged().undoable().get()) {
                 window.tell(new Notice(Notice.Severity.INFO, messages.get("plan.discarded")));
+            } else if (before.isEmpty() && after.isPresent()) {
+                // not to its button: a key that is held down must not apply a plan
+                focus.follow(() -> deployment().strip());
             }
         }));
         subscriptions.add(
                 window.operations().asking().subscribe(asked -> asked.ifPresent(any -> confirm(operationTexts))));
     }
 
-    /** Arrow keys and Tab would carry the focus out of a dialog to what it covers, where Escape and Enter do nothing. */
-    private void keepFromCovered(Node page, @Nullable Node before, @Nullable Node after) {
-        if (before != null && isCovered() && isWithin(page, after) && !isWithin(page, before)) {
-            before.requestFocus();
-        }
-    }
-
-    private static boolean isWithin(Node ancestor, @Nullable Node node) {
-        Node at = node;
-        while (at != null && at != ancestor) {
-            at = at.getParent();
-        }
-        return at != null;
+    /** Screen readers do not find what a dialog covers. */
+    @Override
+    public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
+        return attribute == AccessibleAttribute.CHILDREN && isCovered()
+                ? getChildren().filtered(child -> child != page)
+                : super.queryAccessibleAttribute(attribute, parameters);
     }
 
     /** The dialog that asks for a name is made when it is needed first. */
@@ -181,8 +183,11 @@ final class WindowContent extends StackPane {
 
     /** Whether something over the window takes the keys. */
     boolean isCovered() {
-        return palette.filter(CommandPaletteView::isOpen).isPresent()
-                || dialogs.isOpen()
+        return palette.filter(CommandPaletteView::isOpen).isPresent() || hasDialog();
+    }
+
+    private boolean hasDialog() {
+        return dialogs.isOpen()
                 || wizards.isOpen()
                 || window.operations().asking().get().isPresent();
     }
@@ -195,6 +200,7 @@ final class WindowContent extends StackPane {
     }
 
     void pulse(long elapsedWallMicros) {
+        focus.pulse();
         window.lesson().pulse(elapsedWallMicros);
         window.experiment().pulse(elapsedWallMicros);
         window.missed().pulse(elapsedWallMicros);
@@ -245,6 +251,7 @@ final class WindowContent extends StackPane {
             lesson.get().setPresented(window.presenting().get());
         }
         page.setRight(isBeside ? lesson.orElse(null) : null);
+        lesson.filter(any -> isBeside && !window.presenting().get()).ifPresent(view -> focus.follow(() -> view));
     }
 
     private void tellFailure(String what, String reason) {
@@ -255,7 +262,16 @@ final class WindowContent extends StackPane {
     private final class Reach implements WindowActions.Reach {
         @Override
         public void select(String name) {
+            if (window.page().get() instanceof Page.All) {
+                window.show(new Page.Watching());
+            }
             deployment().selectTab(name);
+            focus.follow(() -> deployment().part(name));
+        }
+
+        @Override
+        public void toRegion(int step) {
+            focus.toRegion(step);
         }
 
         @Override

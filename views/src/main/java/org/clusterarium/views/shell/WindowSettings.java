@@ -68,6 +68,11 @@ public record WindowSettings(
                 isMaximized);
     }
 
+    /** The same with another theme, and with or without reduced motion. */
+    public WindowSettings withLooks(Theme other, boolean withoutMotion) {
+        return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, splits, isMaximized);
+    }
+
     /** Values out of range, as an edited settings file may have them, are moved to the nearest possible one. */
     public WindowSettings {
         language = "zh".equals(language.getLanguage()) ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;

@@ -11,6 +11,8 @@ import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.InputEvent;
@@ -71,6 +73,7 @@ public final class WindowView extends StackPane {
         subscriptions.add(sceneProperty().subscribe(value -> enter()));
         subscriptions.add(window.theme().subscribe(value -> dress()));
         subscriptions.add(window.zoomPercent().subscribe(value -> dress()));
+        subscriptions.add(window.presenting().subscribe(value -> dress()));
         subscriptions.add(sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(Window::focusedProperty)
@@ -143,7 +146,10 @@ public final class WindowView extends StackPane {
         if (getScene() != null && getScene().getWindow() instanceof Stage stage && stage.isIconified()) {
             return FramePace.Audience.NOBODY;
         }
-        return window.presenting().get() ? FramePace.Audience.CLASS : FramePace.Audience.SOMEBODY;
+        if (window.presenting().get()) {
+            return FramePace.Audience.CLASS;
+        }
+        return window.reduceMotion().get() ? FramePace.Audience.WITHOUT_MOTION : FramePace.Audience.SOMEBODY;
     }
 
     /**
@@ -188,7 +194,7 @@ public final class WindowView extends StackPane {
         }
         window.theme().get().applyTo(scene);
         scene.getStylesheets().remove(zoomSheet);
-        zoomSheet = zoomSheet(window.zoomPercent().get());
+        zoomSheet = zoomSheet(window.em() / Palette.BASE_FONT_SIZE);
         scene.getStylesheets().add(zoomSheet);
     }
 
@@ -196,8 +202,7 @@ public final class WindowView extends StackPane {
      * Menus and tooltips take the style sheets of the scene over, but not the style of this node. Icons set their own font size, so that
      * em means nothing to them.
      */
-    private static String zoomSheet(int percent) {
-        double zoom = percent / 100.0;
+    private static String zoomSheet(double zoom) {
         String css = ".root { -fx-font-size: " + Palette.BASE_FONT_SIZE * zoom + "px; }"
                 + ".ikonli-font-icon { -fx-icon-size: " + 16 * zoom + "px; }"
                 + ".answer-sign .ikonli-font-icon { -fx-icon-size: " + 34 * zoom + "px; }"
@@ -208,7 +213,11 @@ public final class WindowView extends StackPane {
 
     private void rememberSize() {
         if (getWidth() > 0 && getHeight() > 0) {
+            double em = window.em();
             window.rememberSize(getWidth(), getHeight());
+            if (em != window.em()) {
+                dress();
+            }
         }
     }
 
@@ -234,10 +243,15 @@ public final class WindowView extends StackPane {
     private void onSpace(KeyEvent event) {
         boolean isPresenting = window.presenting().get();
         boolean isTyping = event.getTarget() instanceof TextInputControl;
-        boolean taken = isTyping || event.getTarget() instanceof ButtonBase && !isPresenting;
+        boolean isPressed = event.getTarget() instanceof ButtonBase
+                || event.getTarget() instanceof ComboBoxBase
+                || event.getTarget() instanceof ChoiceBox;
+        boolean taken = isTyping || isPressed && !isPresenting;
+        // lists, trees and canvases would take Ctrl+Enter for a plain Enter
+        boolean applies = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
         boolean turnsPage = (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)
                 && window.lesson().isBeside().get();
-        if (event.getCode() == KeyCode.SPACE && !taken || turnsPage) {
+        if (event.getCode() == KeyCode.SPACE && !taken || turnsPage || applies) {
             onKey(event);
         } else if (isPresenting && !isTyping && event.getCode().isDigitKey() && !event.isShortcutDown()) {
             window.lesson().vote(event.getText().isEmpty() ? 0 : event.getText().charAt(0) - '0');

@@ -53,6 +53,7 @@ import org.clusterarium.views.timeline.TimelineViewModel;
  */
 public final class WindowViewModel {
     private static final int ZOOM_STEP_PERCENT = 10;
+
     /** The smallest words are 0.85 em high, and must have 18 pixels to be read from the last row. */
     private static final int PRESENTED_ZOOM_PERCENT = 165;
 
@@ -99,8 +100,7 @@ public final class WindowViewModel {
     private Consumer<String> tabs = id -> {};
     private final Map<String, Double> splits;
     private final Executor windowThread;
-    private double width;
-    private double height;
+    private final WindowSize size;
 
     /** @param windowThread runs a task later on the thread of the window, e.g. {@code Platform::runLater} */
     public WindowViewModel(WindowSettings settings, Executor windowThread) {
@@ -120,8 +120,7 @@ public final class WindowViewModel {
         lesson = new LessonViewModel(moment, labs, windowThread);
         zoomPercent.set(settings.zoomPercent());
         maximized.set(settings.isMaximized());
-        width = settings.width();
-        height = settings.height();
+        size = new WindowSize(settings);
         splits = new TreeMap<>(settings.splits());
         List.of(theme, language, reduceMotion, zoomPercent, maximized)
                 .forEach(choice ->
@@ -313,9 +312,9 @@ public final class WindowViewModel {
         return zoomPercent;
     }
 
-    /** Size of the window's font in pixels. */
+    /** Size of the window's font in pixels.  */
     public double em() {
-        return zoomPercent.get() * Palette.BASE_FONT_SIZE / 100;
+        return zoomPercent.get() * (presenting.get() ? Palette.BASE_FONT_SIZE : size.font()) / 100;
     }
 
     public void zoomIn() {
@@ -454,11 +453,8 @@ public final class WindowViewModel {
     }
 
     void rememberSize(double newWidth, double newHeight) {
-        if (!maximized.get()) {
-            width = newWidth;
-            height = newHeight;
-            remember.get().run();
-        }
+        size.set(newWidth, newHeight, maximized.get());
+        remember.get().run();
     }
 
     /** Whether the window fills the screen; set by the code that has changed it. */
@@ -478,8 +474,8 @@ public final class WindowViewModel {
                 language.get(),
                 reduceMotion.get(),
                 presenting.get() ? usualZoomPercent : zoomPercent.get(),
-                width,
-                height,
+                size.width(),
+                size.height(),
                 splits,
                 maximized.get());
     }

@@ -14,6 +14,7 @@ import javafx.util.StringConverter;
 import org.clusterarium.model.plan.Measure;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -63,7 +64,7 @@ final class HeatBar extends HBox {
         });
         box.valueProperty().bindBidirectional(viewModel.measure());
         box.setTooltip(new Tooltip(messages.get("heat.choose")));
-        box.setAccessibleText(messages.get("heat.choose"));
+        Spoken.name(box, messages.get("heat.choose"));
         return box;
     }
 

@@ -21,6 +21,9 @@ final class OwnerLabels {
     /** Of every word on the map, in pixels at 100 % zoom. */
     static final double HEIGHT = 18;
 
+    /** Of a band that has a name. */
+    private static final double LOWEST = 11;
+
     private static final double MARGIN = 10;
     private static final double STEP = 3;
     /** Places tried from the left to the right end of a run. */
@@ -47,7 +50,7 @@ final class OwnerLabels {
         for (OwnershipMap.Run run : ownership.runs()) {
             double top = grid.y(run.first() + grid.columns() - 1);
             double bottom = grid.y(Math.max(0, run.last() + 1 - grid.columns())) + grid.cellHeight();
-            if (bottom - top < (HEIGHT + 2) * brush.zoom() || run.state() == SlotState.CONFLICT) {
+            if (bottom - top < LOWEST * brush.zoom() || run.state() == SlotState.CONFLICT) {
                 continue;
             }
             String text = run.owner().map(names::of).map(name -> name + "  ·  ").orElse("") + size(run, heat);
@@ -59,7 +62,7 @@ final class OwnerLabels {
     /** At the left in the middle of the run if possible, else as near to it as possible, else further right. */
     private List<Box> wanted(SlotGrid grid, double top, double bottom, double width) {
         double zoom = brush.zoom();
-        double height = HEIGHT * zoom;
+        double height = Math.min(HEIGHT * zoom, bottom - top);
         double most = (bottom - top - height) / 2;
         double room = grid.width() - width - 2 * MARGIN * zoom;
         List<Box> wanted = new ArrayList<>();

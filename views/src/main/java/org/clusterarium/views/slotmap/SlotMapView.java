@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import javafx.beans.value.ChangeListener;
+import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;
 import javafx.scene.control.ContextMenu;
@@ -37,6 +39,7 @@ import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
@@ -69,6 +72,7 @@ public final class SlotMapView extends StackPane implements FrameView {
     private final HBox colours;
     private final HeatWords heatWords;
     private final SlotSelectionGesture gesture;
+    private final ChangeListener<Object> onSelect = (observable, before, now) -> read();
     private Supplier<List<MenuItem>> slotMenu = List::of;
     private Optional<ContextMenu> openMenu = Optional.empty();
     private Optional<OwnershipMap> covered = Optional.empty();
@@ -83,7 +87,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         keyField.setId("slot-key");
         keyField.setPromptText(messages.get("key.prompt"));
         keyField.setTooltip(new Tooltip(messages.get("key.tooltip")));
-        keyField.setAccessibleText(messages.get("key.tooltip"));
+        Spoken.name(keyField, messages.get("key.tooltip"));
         keyField.setPrefColumnCount(14);
         legend = new OwnerLegend(viewModel, messages);
         heatBar = new HeatBar(viewModel.heat(), messages);
@@ -215,7 +219,6 @@ public final class SlotMapView extends StackPane implements FrameView {
     private void showCoverage(int served) {
         coverage.setText(messages.get("coverage", quantities.count(served), quantities.count(HashSlot.COUNT)));
         coverage.setTone(Tone.DANGER);
-        canvas.setAccessibleText(messages.get("accessible", served, HashSlot.COUNT) + "\n" + words);
     }
 
     private void listen() {
@@ -227,7 +230,8 @@ public final class SlotMapView extends StackPane implements FrameView {
                 viewModel.clearSelection();
             }
         });
-        viewModel.selection().slot().addListener((observable, before, now) -> read());
+        // the selection outlives this view
+        viewModel.selection().slot().addListener(new WeakChangeListener<>(onSelect));
         viewModel.hovered().addListener((observable, before, now) -> read());
         viewModel.heat().heat().addListener((observable, before, now) -> read());
         canvas.setOnMouseMoved(event -> viewModel.hovered().set(painter.slotAt(event.getX(), event.getY())));
@@ -236,7 +240,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         canvas.setOnKeyPressed(this::key);
         canvas.setOnContextMenuRequested(this::showMenu);
         gesture.listenTo(canvas);
-        viewModel.selection().slots().addListener((observable, before, now) -> read());
+        viewModel.selection().slots().addListener(new WeakChangeListener<>(onSelect));
         Tooltip.install(canvas, tooltip);
         tooltip.setOnShowing(event -> tooltip.setText(words));
     }
@@ -305,6 +309,9 @@ public final class SlotMapView extends StackPane implements FrameView {
         }
         readout.setWordings(none ? List.of(words, "") : List.of(words));
         tooltip.setText(words);
+        String whole = messages.get("accessible", viewModel.ownership().served(), HashSlot.COUNT);
+        // screen readers begin again with each key, so what has changed comes first
+        canvas.setAccessibleText(none ? whole : words + "\n" + whole);
     }
 
     private String describe(int slot) {

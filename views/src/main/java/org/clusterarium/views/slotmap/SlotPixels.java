@@ -14,6 +14,9 @@ final class SlotPixels {
     private static final double DIMMED = 0.74;
     private static final double DOWN = 0.62;
     private static final int HATCH = 7;
+    /** Pixels between the bands of two owners. */
+    private static final int EDGE = 2;
+
     private static final int MIN_CELL_FOR_LINES = 4;
 
     private final int[] served = new int[Token.SHARD_COLOURS + 1];
@@ -68,14 +71,30 @@ final class SlotPixels {
         boolean[] stepsBack = stepsBack(ownership, chosen);
         int[] colours = colours(ownership, stepsBack, amounts);
         for (int y = 0; y < height; y++) {
-            int row = Math.min(grid.rows() - 1, (int) ((y + 0.5) / grid.cellHeight()));
+            int row = row(grid, y);
+            int above = row(grid, y - EDGE) * grid.columns();
+            int below = row(grid, y + EDGE) * grid.columns();
             boolean lastOfRow = lines && (int) ((y + 1.5) / grid.cellHeight()) > row;
             for (int x = 0; x < width; x++) {
                 int slot = row * grid.columns() + slotOfColumn[x];
-                pixels[y * width + x] = lastOfRow ? line : pixel(ownership, slot, colours[slot], x, y);
+                boolean isEdge = amounts.isEmpty()
+                        && endsBand(ownership, slot, above + slotOfColumn[x], below + slotOfColumn[x]);
+                pixels[y * width + x] = lastOfRow || isEdge ? line : pixel(ownership, slot, colours[slot], x, y);
             }
         }
         return pixels;
+    }
+
+    private static int row(SlotGrid grid, int y) {
+        return Math.clamp((int) ((y + 0.5) / grid.cellHeight()), 0, grid.rows() - 1);
+    }
+
+    /** A gap tells owners apart where colours do not. A thin band has none: nothing would be left of it. */
+    private static boolean endsBand(OwnershipMap ownership, int slot, int above, int below) {
+        int shard = ownership.shard(slot);
+        return shard != ownership.shard(below)
+                && shard == ownership.shard(above)
+                && ownership.state(slot) == SlotState.SERVED;
     }
 
     private static boolean[] stepsBack(OwnershipMap ownership, Optional<NodeId> chosen) {

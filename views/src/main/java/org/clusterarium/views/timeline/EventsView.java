@@ -19,6 +19,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.commandlog.CommandLogView;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.timeline.EventsViewModel.Entry;
 import org.clusterarium.views.words.Messages;
 
@@ -41,6 +42,8 @@ public final class EventsView extends VBox {
                         .toExternalForm());
         TextField filter = new TextField();
         filter.setId("events-filter");
+        Spoken.name(filter, texts.get("events.filter"));
+        Spoken.name(list, texts.get("events.name"));
         filter.setPromptText(texts.get("events.filter"));
         filter.textProperty().bindBidirectional(viewModel.filter());
         HBox.setHgrow(filter, Priority.ALWAYS);
@@ -111,8 +114,6 @@ public final class EventsView extends VBox {
 
     /** Time and words. */
     private final class EntryCell extends ListCell<Entry> {
-        /** Of moments that cannot be shown. */
-        private static final double EARLIER = 0.6;
 
         private final Label time = new Label();
         private final Label words = new Label();
@@ -127,10 +128,12 @@ public final class EventsView extends VBox {
         protected void updateItem(Entry entry, boolean empty) {
             super.updateItem(entry, empty);
             setGraphic(empty ? null : row);
+            setAccessibleText(empty ? null : line(entry));
             if (!empty) {
                 time.setText(time(entry));
                 words.setText(entry.text());
-                time.setOpacity(entry.isRecorded() ? 1 : EARLIER);
+                // a moment that cannot be shown
+                time.setStyle(entry.isRecorded() ? "" : "-fx-font-style: italic;");
                 words.setStyle("-fx-text-fill: " + entry.kind().colour().cssName() + ";");
             }
         }

@@ -3,6 +3,8 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.binding.Bindings;
+import javafx.beans.value.ChangeListener;
+import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -17,6 +19,7 @@ import javafx.util.StringConverter;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -25,6 +28,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The row above the lanes: play, step, speed, live, zoom, export, and in words which moment is shown. */
 final class TransportBar extends HBox {
     private final TimelineViewModel viewModel;
+    private final ChangeListener<Object> onDeployment = (observable, before, now) -> offerSpeeds();
     private final Messages messages;
     private final Quantities quantities;
     private final Pill state = new Pill("", Tone.MUTED);
@@ -111,15 +115,19 @@ final class TransportBar extends HBox {
         return button;
     }
 
+    private void offerSpeeds() {
+        boolean isSimulation = viewModel.moment().clock().isPresent();
+        step.setVisible(isSimulation);
+        speed.getItems().setAll(viewModel.speeds());
+        speed.setTooltip(new Tooltip(messages.get(isSimulation ? "speed.simulation.tooltip" : "speed.tooltip")));
+    }
+
     private Node speedBox() {
         speed.setId("timeline-speed");
-        viewModel.moment().deployment().subscribe(shownNow -> {
-            boolean isSimulation = viewModel.moment().clock().isPresent();
-            step.setVisible(isSimulation);
-            speed.getItems().setAll(viewModel.speeds());
-            speed.setTooltip(new Tooltip(messages.get(isSimulation ? "speed.simulation.tooltip" : "speed.tooltip")));
-        });
-        speed.setAccessibleText(messages.get("speed.tooltip"));
+        // the moment outlives this bar
+        viewModel.moment().deployment().addListener(new WeakChangeListener<>(onDeployment));
+        offerSpeeds();
+        Spoken.name(speed, messages.get("speed.tooltip"));
         speed.getStyleClass().add("compact");
         speed.setConverter(new SpeedConverter(messages.get("speed.fastest")));
         speed.setOnAction(event -> {

@@ -91,6 +91,12 @@ final class LinkPainter {
     }
 
     void drawReplication(GraphicsContext graphics, Replication replication, NodeShape master, Curve curve) {
+        drawArrow(graphics, replication, master, curve);
+        label(graphics, replication, curve);
+    }
+
+    /** Of a replication, without words. */
+    void drawArrow(GraphicsContext graphics, Replication replication, NodeShape master, Curve curve) {
         Palette palette = brush.palette();
         double zoom = brush.zoom();
         Color colour = palette.color(Shades.of(master.shard()), replication.working() ? 0.9 : 0.5);
@@ -102,7 +108,6 @@ final class LinkPainter {
         stroke(graphics, curve);
         dashes(graphics, 0);
         Brush.polygon(graphics, curve.toX(), curve.toY(), 6.5 * zoom, 3, Math.toDegrees(curve.endAngle()), colour);
-        label(graphics, replication, curve);
     }
 
     private void label(GraphicsContext graphics, Replication replication, Curve curve) {

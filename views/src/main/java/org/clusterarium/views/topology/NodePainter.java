@@ -42,7 +42,7 @@ final class NodePainter {
         graphics.setGlobalAlpha(1);
     }
 
-    private void drawHalo(GraphicsContext graphics, NodeShape shape, boolean selected) {
+    void drawHalo(GraphicsContext graphics, NodeShape shape, boolean selected) {
         double radius = shape.reach() + 4 * brush.zoom();
         graphics.setStroke(brush.palette().color(Token.FOCUS, selected ? 1 : 0.5));
         graphics.setLineWidth((selected ? 2.2 : 1.4) * brush.zoom());

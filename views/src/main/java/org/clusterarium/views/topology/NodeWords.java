@@ -12,6 +12,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -19,6 +20,7 @@ import org.clusterarium.views.words.Quantities;
 /** The words beside a node. */
 final class NodeWords {
     private static final int RANGES_SPELT_OUT = 2;
+    private static final long MINUTE_MICROS = 60_000_000;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -71,6 +73,10 @@ final class NodeWords {
         };
     }
 
+    String name(NodeShape shape) {
+        return names.of(shape.node().id());
+    }
+
     String role(NodeShape shape) {
         if (shape.node().has(NodeFlag.HANDSHAKE)) {
             return messages.get("role.handshake");
@@ -84,9 +90,12 @@ final class NodeWords {
 
     String lastSeen(NodeShape shape, long nowMicros) {
         long asOf = shape.status().map(NodeStatus::asOfMicros).orElse(0L);
+        long age = Math.max(0, nowMicros - asOf);
         return asOf == 0
                 ? messages.get("node.neverSeen")
-                : messages.get("node.lastSeen", quantities.roughSeconds(Math.max(0, nowMicros - asOf)));
+                : messages.get(
+                        "node.lastSeen",
+                        age < MINUTE_MICROS ? quantities.roughSeconds(age) : quantities.duration(age / 1_000));
     }
 
     /** Captions from the longest to the shortest; the painter takes the first that fits. */
@@ -122,9 +131,11 @@ final class NodeWords {
             return messages.get(
                     "node.ranges", quantities.count(shape.node().slots().size()), ranges.size());
         }
-        return messages.get(
-                "node.slotsOnly",
-                String.join(", ", ranges.stream().map(NodeWords::spelt).toList()));
+        return messages.get("node.slotsOnly", ranges(shape.node().slots()));
+    }
+
+    static String ranges(SlotSet slots) {
+        return String.join(", ", slots.ranges().stream().map(NodeWords::spelt).toList());
     }
 
     private static String spelt(SlotRange range) {

@@ -21,6 +21,7 @@ final class TopologyCanvas {
     private final CanvasStack canvas;
     private final RackPainter racks;
     private final NodePainter nodes;
+    private final ShardPainter shards;
     private final LinkPainter linkPainter;
     private final ParticlePainter particles;
     private final Sprites captions;
@@ -29,7 +30,7 @@ final class TopologyCanvas {
     private Optional<Still> drawn = Optional.empty();
     private Optional<Upper> drawnAbove = Optional.empty();
 
-    private TopologyLayout layout = new TopologyLayout(List.of(), java.util.Map.of(), Detail.FULL, 1);
+    private TopologyLayout layout = new TopologyLayout(List.of(), List.of(), java.util.Map.of(), Detail.FULL, 1);
     private TopologyLayout ground = layout;
     private List<List<Object>> arrows = List.of();
     private TopologyLinks links = new TopologyLinks(layout);
@@ -68,6 +69,7 @@ final class TopologyCanvas {
         words = new NodeWords(messages);
         racks = new RackPainter(brush, messages);
         nodes = new NodePainter(brush, words);
+        shards = new ShardPainter(brush, messages, words);
         linkPainter = new LinkPainter(brush, messages);
         Sprites messagesBelow = canvas.addSpritesBelow(1);
         captions = canvas.addSpritesBelow(2);
@@ -98,7 +100,11 @@ final class TopologyCanvas {
                 viewModel.presented().get(),
                 canvas.palette().revision().get());
         if (!drawn.equals(Optional.of(still))) {
-            drawStill(canvas.wiped(0), still, frame.replications());
+            if (isByShard()) {
+                drawShards(canvas.wiped(0), still, frame.replications());
+            } else {
+                drawStill(canvas.wiped(0), still, frame.replications());
+            }
         }
         // also if it is equal: the next one shares its parts, so that they are compared at once
         drawn = Optional.of(still);
@@ -114,6 +120,9 @@ final class TopologyCanvas {
     }
 
     private long countedMicros(TopologyFrame frame, TopologyViewModel viewModel) {
+        if (isByShard()) {
+            return viewModel.moment().snapshot().get().timeMicros();
+        }
         boolean counts =
                 !frame.flows().isEmpty() || frame.layout().racks().stream().anyMatch(racks::hasAge);
         boolean isLive = viewModel.moment().live().get();
@@ -122,17 +131,39 @@ final class TopologyCanvas {
 
     private void drawUpper(GraphicsContext upper, TopologyFrame frame, List<SlotMove> moves, boolean isStill) {
         movePainter.draw(upper, frame.layout(), links, moves, frame.timeMicros(), isStill);
-        drawMoving(upper, frame);
+        if (isByShard()) {
+            shards.drawWords(upper, frame, canvas.canvasHeight());
+        } else {
+            drawMoving(upper, frame);
+        }
         movePainter.drawWords(upper, frame.layout(), links, moves);
     }
 
     /** Figures change with every poll; each is a small picture, so that nothing else is painted with it. */
     private void drawCaptions(long nowMicros, int colours) {
         captions.begin();
-        if (layout.detail() == Detail.FULL) {
+        if (layout.detail() == Detail.FULL && !isByShard()) {
             layout.nodes().values().forEach(shape -> nodes.showCaption(captions, shape, nowMicros, colours));
         }
         captions.end();
+    }
+
+    private boolean isByShard() {
+        return !layout.shards().isEmpty();
+    }
+
+    private void drawShards(GraphicsContext graphics, Still still, List<Replication> replications) {
+        layout.shards().forEach(shard -> shards.drawShard(graphics, shard, layout));
+        for (Replication replication : replications) {
+            NodeShape master = layout.nodes().get(replication.master());
+            NodeShape replica = layout.nodes().get(replication.replica());
+            if (master != null && replica != null) {
+                linkPainter.drawArrow(graphics, replication, master, shards.arrow(master, replica, layout));
+            }
+        }
+        layout.nodes().values().forEach(shape -> shards.drawNode(graphics, shape));
+        still.hovered().map(layout.nodes()::get).ifPresent(shape -> nodes.drawHalo(graphics, shape, false));
+        still.selected().map(layout.nodes()::get).ifPresent(shape -> nodes.drawHalo(graphics, shape, true));
     }
 
     private void drawStill(GraphicsContext graphics, Still still, List<Replication> replications) {

@@ -20,9 +20,12 @@ import org.clusterarium.model.topology.NodeId;
  * Where everything of a snapshot is on a canvas of a size: a pure function. Hosts are boxes in a grid; the grid, and the grid of
  * nodes inside each box, are those that leave the most room to a node.
  *
+ * @param racks empty in a layout by shard
+ * @param shards empty in a layout by host
  * @param nodes by id, in topology order
  */
-public record TopologyLayout(List<RackShape> racks, Map<NodeId, NodeShape> nodes, Detail detail, double zoom) {
+public record TopologyLayout(
+        List<RackShape> racks, List<ShardShape> shards, Map<NodeId, NodeShape> nodes, Detail detail, double zoom) {
     private static final double GAP = 14;
     private static final double PADDING = 2;
     private static final double HEADER = 30;
@@ -46,7 +49,7 @@ public record TopologyLayout(List<RackShape> racks, Map<NodeId, NodeShape> nodes
             DeploymentSnapshot snapshot, ToIntFunction<NodeId> shards, double width, double height, double zoom) {
         List<HostStatus> hosts = Hosts.of(snapshot);
         if (hosts.isEmpty() || width < 10 || height < 10) {
-            return new TopologyLayout(List.of(), Map.of(), Detail.FULL, zoom);
+            return new TopologyLayout(List.of(), List.of(), Map.of(), Detail.FULL, zoom);
         }
         int perHost = hosts.stream().mapToInt(host -> host.nodes().size()).max().orElse(1);
         Grid racks = Grid.best(
@@ -102,7 +105,7 @@ public record TopologyLayout(List<RackShape> racks, Map<NodeId, NodeShape> nodes
         }
         Map<NodeId, NodeShape> ordered = new LinkedHashMap<>();
         known.keySet().forEach(id -> Optional.ofNullable(placed.get(id)).ifPresent(shape -> ordered.put(id, shape)));
-        return new TopologyLayout(racks, ordered, detail(frame.radius() / frame.zoom()), frame.zoom());
+        return new TopologyLayout(racks, List.of(), ordered, detail(frame.radius() / frame.zoom()), frame.zoom());
     }
 
     private static NodeShape shape(
@@ -130,7 +133,7 @@ public record TopologyLayout(List<RackShape> racks, Map<NodeId, NodeShape> nodes
     TopologyLayout withoutFigures() {
         Map<NodeId, NodeShape> calm = new LinkedHashMap<>(nodes);
         calm.replaceAll((id, shape) -> shape.withoutFigures());
-        return new TopologyLayout(racks, calm, detail, zoom);
+        return new TopologyLayout(racks, shards, calm, detail, zoom);
     }
 
     /** The node at a point, if there is one. */

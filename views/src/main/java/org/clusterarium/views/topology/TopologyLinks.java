@@ -33,7 +33,10 @@ final class TopologyLinks {
         bottom = layout.racks().stream()
                 .mapToDouble(rack -> rack.y() + rack.height())
                 .max()
-                .orElse(0);
+                .orElseGet(() -> layout.shards().stream()
+                        .mapToDouble(shard -> shard.y() + shard.height())
+                        .max()
+                        .orElse(0));
     }
 
     /** The link between two nodes, the same for both directions. */

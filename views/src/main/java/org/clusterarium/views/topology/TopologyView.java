@@ -9,6 +9,7 @@ import java.util.function.Function;
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -46,6 +47,7 @@ public final class TopologyView extends StackPane implements FrameView {
     private final FittingLabel rate = new FittingLabel("muted", "small", "rate");
     private final Label empty = new Label();
     private final LegendView legend;
+    private final Button grouping = new Button();
     private final Tooltip tooltip = new Tooltip();
     private final Tooltip rateHelp = new Tooltip();
     /** The whole name of a host whose title is cut. */
@@ -57,6 +59,8 @@ public final class TopologyView extends StackPane implements FrameView {
     private Optional<ContextMenu> openMenu = Optional.empty();
     private Optional<NodeId> pressed = Optional.empty();
     private TopologyFrame frame;
+    private TopologyLayout described;
+    private Optional<NodeId> describedNode = Optional.empty();
     private TrafficRate rateShown = new TrafficRate(-1, -1, false);
 
     public TopologyView(TopologyViewModel viewModel, Locale locale) {
@@ -66,12 +70,16 @@ public final class TopologyView extends StackPane implements FrameView {
         painter = new TopologyCanvas(canvas, messages);
         legend = new LegendView(viewModel, messages);
         frame = viewModel.frame(1, 1, 1);
+        described = frame.layout();
         empty.setText(messages.get("empty"));
         empty.getStyleClass().add("muted");
         Tooltip.install(rate, rateHelp);
         panel = new Panel(messages.get("title"), new StackPane(canvas, empty));
         panel.addAfterTitle(legend);
-        panel.addAtEnd(rate);
+        grouping.setId("topology-grouping");
+        grouping.setMinWidth(USE_PREF_SIZE);
+        grouping.setOnAction(event -> viewModel.byHost().set(!viewModel.byHost().get()));
+        panel.addAtEnd(rate, grouping);
         getChildren().add(panel);
         getStylesheets()
                 .add(Objects.requireNonNull(TopologyView.class.getResource("Topology.css"))
@@ -149,6 +157,10 @@ public final class TopologyView extends StackPane implements FrameView {
                 canvas.canvasWidth(), canvas.canvasHeight(), canvas.palette().zoom());
         painter.draw(frame, viewModel);
         empty.setVisible(frame.layout().nodes().isEmpty());
+        showHeader();
+        if (frame.layout() != described || !viewModel.selection().node().get().equals(describedNode)) {
+            describe();
+        }
         if (!frame.rate().equals(rateShown)) {
             rateShown = frame.rate();
             String perSecond = quantities.count(rateShown.perSecond());
@@ -164,42 +176,42 @@ public final class TopologyView extends StackPane implements FrameView {
 
     private void listen() {
         widthProperty()
-                .addListener((observable, before, width) -> legend.setTerse(
-                        width.doubleValue() < TERSE_BELOW * canvas.palette().zoom()));
+                .addListener((observable, before, width) -> legend.setTerse(width.doubleValue()
+                        < (TERSE_BELOW + (viewModel.hasChoice() ? 100 : 0))
+                                * canvas.palette().zoom()));
         canvas.setOnMouseMoved(this::hover);
         canvas.setOnMouseExited(event -> point(Optional.empty()));
         canvas.setOnMouseClicked(this::click);
         canvas.setOnKeyPressed(this::key);
         canvas.setOnContextMenuRequested(this::showMenu);
-        viewModel.selection().node().addListener((observable, before, now) -> describe());
-        viewModel.moment().snapshot().addListener((observable, before, now) -> describe());
-        viewModel
-                .moment()
-                .snapshot()
-                .map(now -> now.topology().has(Capability.BUS))
-                .subscribe(this::showBus);
     }
 
-    /** Servers outside a cluster have no bus. */
-    private void showBus(boolean isThere) {
-        for (Node node : List.of(legend, rate)) {
-            Parts.show(node, isThere);
-        }
+    /** Servers outside a cluster have no bus, and a picture by shard shows none. */
+    private void showHeader() {
+        boolean isByShard = !frame.layout().shards().isEmpty();
+        boolean hasBus =
+                !isByShard && viewModel.moment().snapshot().get().topology().has(Capability.BUS);
+        Parts.show(legend, hasBus);
+        Parts.show(rate, hasBus);
+        Parts.show(grouping, viewModel.hasChoice());
+        grouping.setText(messages.get(isByShard ? "grouping.host" : "grouping.shard"));
     }
 
     private void describe() {
+        described = frame.layout();
+        describedNode = viewModel.selection().node().get();
         String whole = messages.get(
                 "accessible",
-                frame.layout().racks().size(),
+                viewModel.moment().snapshot().get().hosts().size(),
                 frame.layout().nodes().size());
         String selected = viewModel
                 .selection()
                 .node()
                 .get()
                 .map(id -> frame.layout().nodes().get(id))
-                .map(shape -> "\n" + messages.get("accessible.selected", description(shape)))
+                .map(shape -> messages.get("accessible.selected", description(shape)) + "\n")
                 .orElse("");
-        canvas.setAccessibleText(whole + selected);
+        canvas.setAccessibleText(selected + whole);
     }
 
     private String description(NodeShape shape) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +18,14 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.Timeline;
@@ -51,7 +55,11 @@ public final class TopologyViewModel {
     private final BooleanProperty presented = new SimpleBooleanProperty();
     private final ObjectProperty<Optional<NodeId>> hovered = new SimpleObjectProperty<>(Optional.empty());
     private Supplier<List<SlotMove>> moves = List::of;
-    private LayoutKey layoutKey = new LayoutKey(DeploymentSnapshot.EMPTY, 0, 0, 1);
+    private final BooleanProperty byHost = new SimpleBooleanProperty();
+    /** Masters before their replicas, as they were seen first: after a failover the nodes keep their places. */
+    private final Set<NodeId> order = new LinkedHashSet<>();
+
+    private LayoutKey layoutKey = new LayoutKey(DeploymentSnapshot.EMPTY, 0, 0, 1, false);
     private TopologyLayout layout = TopologyLayout.of(DeploymentSnapshot.EMPTY, id -> -1, 0, 0, 1);
     private List<Replication> replications = List.of();
     private LastingFaults faults = LastingFaults.NONE;
@@ -59,9 +67,13 @@ public final class TopologyViewModel {
     private RateKey rateKey = new RateKey(-1, -1);
     private TrafficRate rate = TrafficRate.NONE;
 
-    private record LayoutKey(DeploymentSnapshot snapshot, double width, double height, double zoom) {
+    private record LayoutKey(DeploymentSnapshot snapshot, double width, double height, double zoom, boolean isByShard) {
         boolean isFor(LayoutKey other) {
-            return snapshot == other.snapshot && width == other.width && height == other.height && zoom == other.zoom;
+            return snapshot == other.snapshot
+                    && width == other.width
+                    && height == other.height
+                    && zoom == other.zoom
+                    && isByShard == other.isByShard;
         }
     }
 
@@ -95,6 +107,23 @@ public final class TopologyViewModel {
     /** Whether link intensity replaces moving messages. */
     public BooleanProperty reduceMotion() {
         return reduceMotion;
+    }
+
+    /** Whether a cluster that could be shown by shard is shown by host, with the messages between its nodes. */
+    BooleanProperty byHost() {
+        return byHost;
+    }
+
+    /** Whether the nodes can be shown by shard. Labs are about hosts and messages; so is a presentation. */
+    boolean hasChoice() {
+        return !presented.get()
+                && moment.deployment()
+                        .get()
+                        .filter(shown -> shown.kind() == DeploymentKind.REMOTE)
+                        .isPresent()
+                && moment.snapshot().get().topology().has(Capability.SLOTS)
+                && moment.snapshot().get().topology().masters().stream()
+                        .anyMatch(master -> !master.slots().isEmpty());
     }
 
     /** Whether a class looks at it: the murmur of PING and PONG is left out. */
@@ -136,13 +165,24 @@ public final class TopologyViewModel {
     public TopologyFrame frame(double width, double height, double zoom) {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
-        LayoutKey key = new LayoutKey(moment.snapshot().get(), width, height, zoom);
+        LayoutKey key = new LayoutKey(moment.snapshot().get(), width, height, zoom, hasChoice() && !byHost.get());
         if (!key.isFor(layoutKey)) {
             arrange(key, timeline);
         }
         if (timeline.isEmpty()) {
             return new TopologyFrame(
                     now, layout, List.of(), List.of(), List.of(), Set.of(), TrafficRate.NONE, Telling.NOTHING);
+        }
+        if (key.isByShard()) {
+            return new TopologyFrame(
+                    now,
+                    layout,
+                    replications,
+                    List.of(),
+                    List.of(),
+                    promoted(timeline.get(), now),
+                    TrafficRate.NONE,
+                    Telling.NOTHING);
         }
         List<BusTraffic> sent = timeline.get().traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1).stream()
                 .filter(message -> layout.nodes().containsKey(message.from())
@@ -188,7 +228,14 @@ public final class TopologyViewModel {
     }
 
     private void arrange(LayoutKey key, Optional<Timeline> timeline) {
-        layout = TopologyLayout.of(key.snapshot(), moment.shards()::of, key.width(), key.height(), key.zoom());
+        ClusterTopology topology = key.snapshot().topology();
+        order.retainAll(topology.byId().keySet());
+        topology.masters().forEach(master -> order.add(master.id()));
+        topology.nodes().forEach(node -> order.add(node.id()));
+        layout = key.isByShard()
+                ? new ShardLayout(key.snapshot(), List.copyOf(order), moment.shards()::of, key.zoom())
+                        .in(key.width(), key.height())
+                : TopologyLayout.of(key.snapshot(), moment.shards()::of, key.width(), key.height(), key.zoom());
         replications = Replications.of(
                 key.snapshot(),
                 timeline.map(t -> t.snapshotAt(key.snapshot().timeMicros() - SECOND))

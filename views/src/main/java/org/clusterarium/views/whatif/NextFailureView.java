@@ -9,7 +9,7 @@ import org.clusterarium.views.words.Messages;
 
 /** What would happen if another host failed now: a line for each host, the worst first. */
 public final class NextFailureView extends GridPane {
-    private static final int MOST_HOSTS = 12;
+    private static final int MOST_HOSTS = 6;
 
     private final WhatIfViewModel viewModel;
     private final Messages texts;
@@ -21,7 +21,7 @@ public final class NextFailureView extends GridPane {
         this.viewModel = viewModel;
         this.texts = texts;
         setId("next-failure");
-        getStyleClass().add("page-fields");
+        getStyleClass().add("next-failure");
         updates = viewModel.choices().subscribe(this::show);
     }
 
@@ -45,11 +45,12 @@ public final class NextFailureView extends GridPane {
         shown = worst;
         getChildren().clear();
         Label title = new Label(texts.get("next"));
-        title.getStyleClass().add("section-title");
+        title.getStyleClass().add("panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
             Label name = new Label(host.name());
             name.setMinWidth(USE_PREF_SIZE);
+            name.getStyleClass().add("strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(host.alone(), viewModel.hasSlots().get());
             addRow(getRowCount(), name, damage);

@@ -66,6 +66,7 @@ public final class WhatIfView extends VBox {
         CheckBox answers = new CheckBox(texts.get("answers"));
         answers.setId("whatif-answers");
         answers.setWrapText(true);
+        answers.setMinHeight(USE_PREF_SIZE);
         answers.selectedProperty().bindBidirectional(viewModel.answers());
         coverage.setId("whatif-coverage");
         coverage.setMnemonicParsing(false);

@@ -21,8 +21,11 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.StringConverter;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a wizard, one below the other: what each is called, the control, and below it what is wrong with it. What is wrong with boxes and buttons
@@ -135,6 +138,18 @@ public final class FormPane extends VBox {
         box.setMaxWidth(Double.MAX_VALUE);
         box.setCellFactory(list -> new NodeOptionCell(detail));
         box.setButtonCell(new NodeOptionCell(detail));
+        // screen readers get the text of the converter, not that of the cell
+        box.setConverter(new StringConverter<>() {
+            @Override
+            public String toString(@Nullable NodeOption node) {
+                return node == null ? "" : node.name() + " " + detail.apply(node);
+            }
+
+            @Override
+            public NodeOption fromString(String text) {
+                return box.getValue();
+            }
+        });
         box.getItems().setAll(choice.options().get());
         box.valueProperty().bindBidirectional(choice.value());
         choice.options().addListener((observable, before, known) -> {
@@ -188,6 +203,7 @@ public final class FormPane extends VBox {
         StackPane inset = new StackPane(look);
         inset.getStyleClass().add("wizard-tick");
         box.setGraphic(inset);
+        box.setAccessibleText(Spoken.words(look));
         box.setMaxWidth(Double.MAX_VALUE);
         box.selectedProperty().bindBidirectional(ticked);
         return box;

@@ -27,6 +27,7 @@ import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.words.Messages;
 
@@ -60,6 +61,7 @@ public final class WizardView extends StackPane {
     private final PauseTransition patience = new PauseTransition(PATIENCE);
     private final List<Subscription> subscriptions = new ArrayList<>();
     private Optional<FormPane> form = Optional.empty();
+    private Optional<Node> interrupted = Optional.empty();
     private boolean narrow;
 
     /** @param forms makes the form of a page of a request */
@@ -74,6 +76,7 @@ public final class WizardView extends StackPane {
                 .add(Objects.requireNonNull(WizardView.class.getResource("Wizard.css"))
                         .toExternalForm());
         title.getStyleClass().add("dialog-title");
+        Dialogs.announce(this, title);
         title.setId("wizard-title");
         intro.getStyleClass().add("wizard-intro");
         intro.setWrapText(true);
@@ -108,6 +111,7 @@ public final class WizardView extends StackPane {
         Button cancel = button("cancel", ButtonBar.ButtonData.CANCEL_CLOSE, viewModel::cancel);
         ProgressIndicator busy = new ProgressIndicator();
         busy.getStyleClass().add("dialog-progress");
+        busy.setAccessibleText(texts.get("loading"));
         busy.visibleProperty().bind(viewModel.busy());
         ButtonBar.setButtonData(busy, ButtonBar.ButtonData.LEFT);
         ButtonBar bar = new ButtonBar();
@@ -137,6 +141,7 @@ public final class WizardView extends StackPane {
     private VBox loading() {
         ProgressIndicator turning = new ProgressIndicator();
         turning.getStyleClass().add("dialog-progress");
+        turning.setAccessibleText(texts.get("loading"));
         Label words = new Label();
         subscriptions.add(viewModel
                 .counts()
@@ -182,9 +187,9 @@ public final class WizardView extends StackPane {
         request.ifPresent(wanted -> {
             title.setText(wanted.texts().get("title"));
             intro.setText(viewModel.intro(wanted));
+            box.requestFocus();
             showLook();
             showPage();
-            box.requestFocus();
         });
     }
 
@@ -195,13 +200,25 @@ public final class WizardView extends StackPane {
         Parts.show(failed, look == WizardViewModel.Look.FAILED);
         boolean first = form.isEmpty();
         content.setVisible(look != WizardViewModel.Look.FAILED && !(first && look == WizardViewModel.Look.LOADING));
-        content.setDisable(look == WizardViewModel.Look.LOADING);
+        disableContent(look == WizardViewModel.Look.LOADING);
         if (look == WizardViewModel.Look.LOADING) {
             patience.playFromStart();
         } else if (look == WizardViewModel.Look.READY && first) {
             showPage();
         }
         enable();
+    }
+
+    /** A field that is disabled loses the focus. It gets it back afterwards: otherwise Enter would press Cancel. */
+    private void disableContent(boolean isDisabled) {
+        Node owner = getScene() == null ? null : getScene().getFocusOwner();
+        content.setDisable(isDisabled);
+        if (!isDisabled) {
+            interrupted.ifPresent(Node::requestFocus);
+            interrupted = Optional.empty();
+        } else if (TabStops.isWithin(content, owner)) {
+            interrupted = Optional.ofNullable(owner);
+        }
     }
 
     /** The form is made when there is something to choose from. */
@@ -319,18 +336,10 @@ public final class WizardView extends StackPane {
     private void watchFocus(Scene scene) {
         if (scene != null) {
             subscriptions.add(scene.focusOwnerProperty().subscribe(owner -> {
-                if (isVisible() && owner != null && !isInside(owner)) {
+                if (isVisible() && owner != null && !TabStops.isWithin(this, owner)) {
                     Platform.runLater(() -> form.ifPresentOrElse(FormPane::focusFirst, box::requestFocus));
                 }
             }));
         }
-    }
-
-    private boolean isInside(Node node) {
-        Node at = node;
-        while (at != null && at != this) {
-            at = at.getParent();
-        }
-        return at == this;
     }
 }

@@ -49,6 +49,11 @@ public final class InvestigationWords {
         this.quantities = new Quantities(language);
     }
 
+    /** For screen readers. */
+    public String tableName() {
+        return texts.get("results");
+    }
+
     /** The heading of a column; that of a percentile is its name. */
     public String heading(Table.Column column) {
         String key = "column." + column.name();

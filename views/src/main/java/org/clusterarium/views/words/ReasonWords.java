@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -29,6 +31,13 @@ public final class ReasonWords {
     /** The reason in a sentence without a full stop. */
     public String of(Reason reason) {
         return texts.get(reason.what().name(), facts(reason.facts().toArray()));
+    }
+
+    /** Why something failed: in this language if it was refused for a reason, otherwise in the words of the failure. */
+    public String of(Throwable failure) {
+        return Failures.cause(failure) instanceof RefusedException refused
+                ? of(refused.reason())
+                : Failures.message(failure);
     }
 
     /** Number and ranges, the ranges cut where there are many. */

@@ -18,6 +18,8 @@ import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.ServerConsole;
 import org.clusterarium.views.SampleRemote;
@@ -95,6 +97,28 @@ class ConsoleViewModelTest {
 
     private Optional<String> summary() {
         return new ConsoleWords(Locale.ENGLISH).summary(console.output());
+    }
+
+    @Test
+    void aKeyThatIsNoTextGoesToTheOwnerOfItsBytes() {
+        List<NodeAddress> asked = new ArrayList<>();
+        servers.reply = node -> {
+            asked.add(node);
+            return new NodeReply.Nothing();
+        };
+        for (int last = 0x80; last <= 0x8f; last++) {
+            int slot = HashSlot.of(new byte[] {'k', (byte) last});
+            asked.clear();
+
+            console.enter("GET \"k\\x" + Integer.toHexString(last) + "\"");
+
+            assertThat(asked)
+                    .containsExactlyElementsOf(moment.snapshot().get().topology().nodes().stream()
+                            .filter(node -> node.slots().contains(slot))
+                            .map(ClusterNode::address)
+                            .toList())
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -102,14 +102,4 @@ class FleetViewModelTest {
         assertThat(words.lastIncident(silent)).isEqualTo("none seen");
         assertThat(words.lastIncident(fine)).endsWith(", 8.0 s");
     }
-
-    @Test
-    void rowsKeepTheirPlacesOnlyWhileThePointerMoves() {
-        fleet.hold();
-        assertThat(fleet.isHeld()).isTrue();
-
-        fleet.pulse(4 * SECOND);
-
-        assertThat(fleet.isHeld()).isFalse();
-    }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.views.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.keyspace.KeyGroup;
@@ -10,9 +11,11 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.KeySource;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.ReasonWords;
 import org.junit.jupiter.api.Test;
 
 class KeySpaceViewModelTest {
@@ -65,7 +68,9 @@ class KeySpaceViewModelTest {
     void whatWasReadStaysWhenTheNextReadingFails() {
         connect();
         page.read(REPLICAS);
-        assertThat(page.state().get().failure()).contains("No replica can be read.");
+        assertThat(new ReasonWords(Locale.SIMPLIFIED_CHINESE, NodeId::shortForm)
+                        .of(page.state().get().failure().orElseThrow()))
+                .startsWith("没有副本可以代替 cache-a:7000");
         assertThat(page.state().get().isReading()).isFalse();
         assertThat(page.place()).get().satisfies(place -> assertThat(place.of()).isEqualTo(3));
     }

@@ -30,6 +30,12 @@ class FramePaceTest {
     }
 
     @Test
+    void withReducedMotionThePictureChangesOnceASecondUnlessTheUserTouchesIt() {
+        assertThat(pause(pace, 0, Audience.WITHOUT_MOTION)).isEqualTo(25);
+        assertThat(pause(pace, 2_000 * MILLI, Audience.WITHOUT_MOTION)).isEqualTo(1_000);
+    }
+
+    @Test
     void nobodyAsksForPulsesWhilePicturesAreRare() {
         assertThat(pace.isDue(0, MINUTE, Audience.SOMEBODY)).isTrue();
         assertThat(pace.rest(MINUTE, MINUTE, Audience.SOMEBODY)).isZero();

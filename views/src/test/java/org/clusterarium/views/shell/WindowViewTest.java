@@ -2,9 +2,12 @@ package org.clusterarium.views.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -241,6 +244,24 @@ class WindowViewTest {
         WaitForAsyncUtils.waitForFxEvents();
         FxStage.onFx(() -> window.watch(sample));
         assertSameRoom(before);
+    }
+
+    @Test
+    void theViewsOfAnotherLanguageLeaveMemory() throws TimeoutException {
+        FxStage.onFx(() -> ((WindowView) stage.getScene().getRoot()).run("show.state", "show.whatif", "show.slotmap"));
+        FxStage.settle(stage, () -> {});
+        List<WeakReference<Node>> canvases =
+                FxStage.onFx(() -> stage.getScene().getRoot().lookupAll(".canvas-view").stream()
+                        .map(WeakReference::new)
+                        .toList());
+        assertThat(canvases).hasSizeGreaterThanOrEqualTo(3);
+
+        FxStage.onFx(window::switchLanguage);
+
+        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, () -> {
+            FxStage.settle(stage, System::gc);
+            return canvases.stream().allMatch(canvas -> canvas.refersTo(null));
+        });
     }
 
     /** Dividers take their places with the next pulses. */

@@ -22,6 +22,27 @@ import org.junit.jupiter.api.Test;
 
 class TopologyLayoutTest {
     @Test
+    void shardsAreColumnsWithNamesWhileTheyFitAndDotsOtherwise() {
+        for (int shards : new int[] {3, 8, 30, 150}) {
+            DeploymentSnapshot cluster = cluster(shards, 2);
+            List<NodeId> order =
+                    cluster.topology().nodes().stream().map(node -> node.id()).toList();
+
+            TopologyLayout layout = new ShardLayout(cluster, order, id -> order.indexOf(id) / 2, 1).in(900, 280);
+
+            assertThat(layout.detail())
+                    .isEqualTo(shards == 3 ? Detail.FULL : shards == 8 ? Detail.COMPACT : Detail.DOTS);
+            assertThat(layout.shards()).hasSize(shards).allSatisfy(shard -> {
+                NodeShape upper = layout.nodes().get(shard.nodes().getFirst());
+                NodeShape lower = layout.nodes().get(shard.nodes().getLast());
+                assertThat(lower.x()).isEqualTo(upper.x()).isBetween(shard.x(), shard.x() + shard.width());
+                assertThat(lower.y() - upper.y()).isGreaterThan(2 * upper.radius());
+                assertThat(shard.y() + shard.height()).isLessThan(280.01);
+            });
+        }
+    }
+
+    @Test
     void nodesNeverOverlapAndStayInsideTheirRackAtAnySize() {
         for (int hosts : new int[] {1, 2, 3, 7, 30}) {
             for (int perHost : new int[] {1, 2, 3, 10}) {

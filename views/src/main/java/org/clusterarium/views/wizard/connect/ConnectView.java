@@ -59,6 +59,7 @@ public final class ConnectView extends StackPane {
         Label title = new Label();
         title.textProperty().bind(viewModel.creating().map(creates -> texts.get(creates ? "create.title" : "title")));
         title.getStyleClass().add("dialog-title");
+        Dialogs.announce(this, title);
         Label hint = new Label(texts.get("create.hint"));
         hint.setWrapText(true);
         hint.setMinHeight(USE_PREF_SIZE);
@@ -69,6 +70,7 @@ public final class ConnectView extends StackPane {
         VBox.setVgrow(scroll, Priority.ALWAYS);
         VBox box = new VBox(title, hint, scroll, buttons());
         box.getStyleClass().add("dialog-box");
+        box.setMaxHeight(USE_PREF_SIZE);
         getChildren().setAll(box);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
         visibleProperty().bind(viewModel.open());
@@ -100,7 +102,9 @@ public final class ConnectView extends StackPane {
         add("label", choice("label", ConnectionLabel.values(), viewModel.label()));
         field("group", new TextField(), viewModel.group());
         field("user", new TextField(), viewModel.user());
-        field("password", new PasswordField(), viewModel.password());
+        PasswordField password = new PasswordField();
+        field("password", password, viewModel.password());
+        viewModel.setOnPasswordNeeded(password::requestFocus);
         field("sentinelPassword", new PasswordField(), viewModel.sentinelPassword());
         if (!viewModel.keepsSecrets()) {
             Label note = new Label(texts.get("noKeychain"));
@@ -144,6 +148,7 @@ public final class ConnectView extends StackPane {
         connect.disableProperty().bind(viewModel.busy());
         ProgressIndicator progress = new ProgressIndicator();
         progress.getStyleClass().add("dialog-progress");
+        progress.setAccessibleText(texts.get("button.test"));
         progress.visibleProperty().bind(viewModel.busy());
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);

@@ -27,6 +27,7 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.SshSettings;
 import org.clusterarium.model.deployment.TlsSettings;
+import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.Messages;
 
@@ -68,6 +69,7 @@ public final class ConnectViewModel {
     private AddressMap known = AddressMap.EMPTY;
     private String edited = "";
     private int trial;
+    private Runnable onPasswordNeeded = () -> {};
 
     /** @param windowThread runs a task later on the window's thread */
     public ConnectViewModel(Connections connections, Executor windowThread, Locale language) {
@@ -127,6 +129,11 @@ public final class ConnectViewModel {
                     secrets.sentinels().ifPresent(secret -> sentinelPassword.set(new String(secret)));
                     then.run();
                 }));
+    }
+
+    /** Called when the servers have asked for a password, or have refused it. */
+    void setOnPasswordNeeded(Runnable action) {
+        onPasswordNeeded = action;
     }
 
     public void cancel() {
@@ -193,6 +200,13 @@ public final class ConnectViewModel {
             addressMap.set(text(known));
         }
         lines.set(words.lines(report));
+        if (!report.usable()
+                && report.seeds().stream()
+                        .flatMap(seed -> seed.trouble().stream())
+                        .anyMatch(trouble -> trouble.kind() == TroubleKind.PASSWORD_NEEDED
+                                || trouble.kind() == TroubleKind.WRONG_PASSWORD)) {
+            onPasswordNeeded.run();
+        }
         uncreated.set(report.usable() && report.uncreated());
     }
 

@@ -34,7 +34,9 @@ public final class ModeSwitchView extends StackPane {
                         .toExternalForm());
         Label title = new Label(texts.get("mode.title"));
         title.getStyleClass().add("dialog-title");
+        Dialogs.announce(this, title);
         question.setWrapText(true);
+        question.setLabelFor(name);
         name.setId("mode-name");
         name.textProperty().bindBidirectional(viewModel.typed());
         Label problem = new Label();
@@ -52,6 +54,7 @@ public final class ModeSwitchView extends StackPane {
         buttons.getStyleClass().addAll("dialog-buttons", "dialog-buttons-right");
         VBox box = new VBox(title, question, name, problem, buttons);
         box.getStyleClass().addAll("dialog-box", "dialog-small");
+        box.setMaxHeight(USE_PREF_SIZE);
         getChildren().setAll(box);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
         subscription = viewModel.asking().subscribe(this::show);

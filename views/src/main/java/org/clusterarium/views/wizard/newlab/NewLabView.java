@@ -50,6 +50,7 @@ public final class NewLabView extends StackPane {
         Dialogs.dress(this);
         Label title = new Label(texts.get("title"));
         title.getStyleClass().add("dialog-title");
+        Dialogs.announce(this, title);
         Label hint = new Label();
         hint.setWrapText(true);
         hint.setMinHeight(USE_PREF_SIZE);
@@ -57,6 +58,7 @@ public final class NewLabView extends StackPane {
         fill();
         VBox box = new VBox(title, form, hint, buttons());
         box.getStyleClass().addAll("dialog-box", "dialog-small");
+        box.setMaxHeight(USE_PREF_SIZE);
         getChildren().setAll(box);
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ESCAPE) {

@@ -5,6 +5,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import org.clusterarium.model.plan.Measure;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.wizard.FormPane;
 import org.clusterarium.views.wizard.NodeLabel;
 import org.clusterarium.views.wizard.OptionWords;
@@ -30,8 +31,10 @@ public final class RebalanceForm {
                 TextField weight = new TextField();
                 weight.setId("rebalance-weight-" + share.node().address().replaceAll("[^0-9a-zA-Z]", "-"));
                 weight.setPrefColumnCount(4);
-                weight.setAccessibleText(request.texts().get("field.weights") + " "
-                        + share.node().name());
+                Spoken.name(
+                        weight,
+                        request.texts().get("field.weights") + " "
+                                + share.node().name());
                 weight.textProperty().bindBidirectional(share.weight());
                 weights.addRow(row++, label, weight);
             }

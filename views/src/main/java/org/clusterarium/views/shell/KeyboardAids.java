@@ -1,0 +1,94 @@
+package org.clusterarium.views.shell;
+
+import java.util.function.BooleanSupplier;
+import javafx.animation.PauseTransition;
+import javafx.geometry.Bounds;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.util.Duration;
+import javafx.util.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/** Gives keyboard users what JavaFX gives only to the mouse: context menus, and the tooltips of buttons without words. */
+final class KeyboardAids {
+    private static final Duration TOOLTIP_AFTER = Duration.millis(600);
+    /** There JavaFX asks for the context menu by itself. */
+    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+
+    private final PauseTransition rest = new PauseTransition(TOOLTIP_AFTER);
+    private final Subscription subscription;
+    private @Nullable Tooltip shown;
+
+    KeyboardAids(Parent root, BooleanSupplier isKeyboardUsed) {
+        root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        subscription = root.sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(owner -> {
+            hide();
+            if (isKeyboardUsed.getAsBoolean() && owner instanceof ButtonBase button && hasNoWords(button)) {
+                rest.setOnFinished(event -> explain(button));
+                rest.playFromStart();
+            }
+        });
+    }
+
+    void dispose() {
+        subscription.unsubscribe();
+        hide();
+    }
+
+    private static boolean hasNoWords(ButtonBase button) {
+        return button.getContentDisplay() == ContentDisplay.GRAPHIC_ONLY
+                || button.getText() == null
+                || button.getText().isEmpty();
+    }
+
+    private void explain(ButtonBase button) {
+        Bounds place = button.localToScreen(button.getLayoutBounds());
+        if (place != null
+                && button.isFocused()
+                && button.queryAccessibleAttribute(AccessibleAttribute.HELP) instanceof String help) {
+            Tooltip tooltip = new Tooltip(help);
+            tooltip.setAutoHide(true);
+            tooltip.setConsumeAutoHidingEvents(false);
+            tooltip.show(button, place.getMinX(), place.getMaxY());
+            shown = tooltip;
+        }
+    }
+
+    private void hide() {
+        rest.stop();
+        if (shown != null) {
+            shown.hide();
+            shown = null;
+        }
+    }
+
+    private void onKey(KeyEvent event) {
+        // a key that has just moved the focus leaves the next tooltip alone
+        if (!event.isConsumed()) {
+            hide();
+        }
+        boolean asksForMenu =
+                event.getCode() == KeyCode.CONTEXT_MENU || event.getCode() == KeyCode.F10 && event.isShiftDown();
+        if (asksForMenu && !IS_WINDOWS && event.getTarget() instanceof Node owner) {
+            Bounds scene = owner.localToScene(owner.getLayoutBounds());
+            Bounds screen = owner.localToScreen(owner.getLayoutBounds());
+            event.consume();
+            owner.fireEvent(new ContextMenuEvent(
+                    ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+                    scene.getCenterX(),
+                    scene.getCenterY(),
+                    screen.getCenterX(),
+                    screen.getCenterY(),
+                    true,
+                    null));
+        }
+    }
+}

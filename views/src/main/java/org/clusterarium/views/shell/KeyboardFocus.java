@@ -1,0 +1,141 @@
+package org.clusterarium.views.shell;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.util.Subscription;
+import org.clusterarium.views.control.TabStops;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the focus where a keyboard user expects it: in what has just opened, inside a dialog, and after the dialog where it was before. */
+final class KeyboardFocus {
+    /** Style classes of the regions that F6 leads to. */
+    private static final Set<String> REGIONS = Set.of("top-bar", "page-bar", "answer", "panel", "whole-page", "lesson");
+    /** Set while the user works with keys; the style sheet draws focus rings then. */
+    private static final PseudoClass KEYBOARD = PseudoClass.getPseudoClass("keyboard");
+
+    private final Parent root;
+    private final Parent page;
+    private final BooleanSupplier hasDialog;
+    private final Subscription subscription;
+    private Optional<Supplier<Node>> opened = Optional.empty();
+    private Optional<Node> beforeDialog = Optional.empty();
+    private boolean hadDialog;
+
+    /** @param page what dialogs cover */
+    KeyboardFocus(Parent root, Parent page, BooleanSupplier hasDialog) {
+        this.root = root;
+        this.page = page;
+        this.hasDialog = hasDialog;
+        root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        root.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> root.pseudoClassStateChanged(KEYBOARD, false));
+        subscription = root.sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(this::moved);
+    }
+
+    void dispose() {
+        subscription.unsubscribe();
+    }
+
+    /** Whether the last thing that the user pressed was a key. */
+    boolean isKeyboardUsed() {
+        return root.getPseudoClassStates().contains(KEYBOARD);
+    }
+
+    /** With the next frame the focus goes into this part, if the user works with keys. */
+    void follow(Supplier<Node> part) {
+        opened = Optional.of(part).filter(any -> isKeyboardUsed());
+    }
+
+    /** Called once per frame. */
+    void pulse() {
+        boolean has = hasDialog.getAsBoolean();
+        if (!has && opened.isPresent()) {
+            // controls get their parts with the first layout
+            page.applyCss();
+            page.layout();
+            enter(opened.get().get());
+        } else if (!has && hadDialog) {
+            beforeDialog.filter(node -> node.getScene() != null).ifPresent(Node::requestFocus);
+        }
+        opened = opened.filter(any -> has);
+        hadDialog = has;
+    }
+
+    /** Rows come first, then a field to type in. A part that has a text for screen readers takes the focus itself. */
+    private static void enter(Node part) {
+        List<Node> stops = part.getAccessibleText() == null ? TabStops.in(part) : List.of();
+        Stream.of(
+                        stops.stream().filter(stop -> stop instanceof ListView || stop instanceof TableView),
+                        stops.stream().filter(stop -> stop instanceof TextField field && field.isEditable()),
+                        stops.stream())
+                .flatMap(kind -> kind)
+                .findFirst()
+                .orElse(part)
+                .requestFocus();
+    }
+
+    /** @param step 1 for the next region, -1 for the one before */
+    void toRegion(int step) {
+        List<Node> regions =
+                regions(page).filter(region -> !TabStops.in(region).isEmpty()).toList();
+        int at = IntStream.range(0, regions.size())
+                .filter(index ->
+                        TabStops.isWithin(regions.get(index), root.getScene().getFocusOwner()))
+                .findFirst()
+                .orElse(step > 0 ? -1 : 0);
+        if (!regions.isEmpty()) {
+            TabStops.in(regions.get(Math.floorMod(at + step, regions.size())))
+                    .getFirst()
+                    .requestFocus();
+        }
+    }
+
+    private static Stream<Node> regions(Node node) {
+        if (!node.isVisible() || !(node instanceof Parent parent)) {
+            return Stream.empty();
+        }
+        return node.getStyleClass().stream().anyMatch(REGIONS::contains)
+                ? Stream.of(node)
+                : parent.getChildrenUnmodifiable().stream().flatMap(KeyboardFocus::regions);
+    }
+
+    private void onKey(KeyEvent event) {
+        root.pseudoClassStateChanged(KEYBOARD, true);
+        // JavaFX would go to what comes after a part that has the focus, not into it
+        if (event.getCode() == KeyCode.TAB
+                && !event.isShiftDown()
+                && event.getTarget() instanceof Node part
+                && !part.isFocusTraversable()) {
+            TabStops.in(part).stream().findFirst().ifPresent(first -> {
+                first.requestFocus();
+                event.consume();
+            });
+        }
+    }
+
+    /** Arrow keys would carry the focus out of a dialog to what it covers, where Escape and Enter do nothing. */
+    private void moved(@Nullable Node before, @Nullable Node after) {
+        boolean isOnPage = TabStops.isWithin(page, after);
+        if (!hasDialog.getAsBoolean()) {
+            if (!hadDialog && (isOnPage || after == root)) {
+                beforeDialog = Optional.ofNullable(after);
+            }
+        } else if (before != null && isOnPage && !TabStops.isWithin(page, before)) {
+            before.requestFocus();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.clusterarium.views.shell;
+
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.util.Subscription;
+
+/** With large text on a small screen, a page keeps a size at which all its parts can be read, and scrolls. */
+final class RoomyPane extends StackPane {
+    /** Of the window. */
+    private static final double SMALL_BELOW_EM = 50;
+    /** Of the page. */
+    private static final double HEIGHT_EM = 58;
+
+    private static final double WIDTH_EM = 62;
+
+    private final WindowViewModel window;
+    private final Region page;
+    private final ScrollPane scroll = new ScrollPane();
+    private final Subscription updates;
+
+    RoomyPane(WindowViewModel window, Region page) {
+        this.window = window;
+        this.page = page;
+        scroll.getStyleClass().add("bare-scroll");
+        scroll.setFitToWidth(true);
+        scroll.setFitToHeight(true);
+        getChildren().setAll(page);
+        updates = window.zoomPercent().subscribe(percent -> requestLayout());
+    }
+
+    void dispose() {
+        updates.unsubscribe();
+    }
+
+    /** Decides here, when zoom, size and presentation all have their new values. */
+    @Override
+    protected void layoutChildren() {
+        double em = window.em();
+        // a class cannot scroll
+        boolean isSmall = !window.presenting().get()
+                && (getScene().getHeight() < SMALL_BELOW_EM * em || getScene().getWidth() < WIDTH_EM * em);
+        page.setMinSize(isSmall ? WIDTH_EM * em : USE_COMPUTED_SIZE, isSmall ? HEIGHT_EM * em : USE_COMPUTED_SIZE);
+        if (isSmall != (scroll.getContent() != null)) {
+            scroll.setContent(isSmall ? page : null);
+            getChildren().setAll(isSmall ? scroll : page);
+            applyCss();
+        }
+        super.layoutChildren();
+    }
+}
