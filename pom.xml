@@ -56,6 +56,7 @@
     <picocli.version>4.7.7</picocli.version>
     <java-keyring.version>1.0.4</java-keyring.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <luaj.version>3.0.1</luaj.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <sshd.version>2.20.1</sshd.version>
     <test.forks>2</test.forks>
@@ -219,6 +220,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.luaj</groupId>
+        <artifactId>luaj-jme</artifactId>
+        <version>${luaj.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

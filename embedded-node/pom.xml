@@ -23,6 +23,10 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.luaj</groupId>
+      <artifactId>luaj-jme</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.clusterarium</groupId>
       <artifactId>clusterarium-test-servers</artifactId>
       <scope>test</scope>

@@ -6,10 +6,12 @@ module org.clusterarium.embeddednode {
     requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.transport;
+    requires luaj.jme;
 
     exports org.clusterarium.embeddednode.protocol.bus;
     exports org.clusterarium.embeddednode.config;
     exports org.clusterarium.embeddednode.core;
+    exports org.clusterarium.embeddednode.lua;
     exports org.clusterarium.embeddednode.node;
     exports org.clusterarium.embeddednode.driver;
     exports org.clusterarium.embeddednode.resp;

@@ -64,7 +64,7 @@ final class AcceptedDirectives {
         number(register, "active-defrag-threshold-lower", 10);
         number(register, "active-defrag-threshold-upper", 100);
         number(register, "active-expire-effort", 1);
-        number(register, "busy-reply-threshold", 5000, "lua-time-limit");
+
         number(register, "hz", 10);
         number(register, "io-threads", 1);
         number(register, "latency-monitor-threshold", 0);

@@ -116,6 +116,13 @@ public final class Directives {
             ALL.add(new Directive<>("save", "3600 1 300 100 60 10000", new SavePoints()));
 
     public static final Directive<Long> SHUTDOWN_TIMEOUT = ALL.number("shutdown-timeout", 10, 0, MOST_INT);
+    /** Milliseconds after which a running script lets other clients in, to answer BUSY; 0 for never. */
+    public static final Directive<Long> BUSY_REPLY_THRESHOLD =
+            ALL.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE, "lua-time-limit");
+    /** Not of redis-server: bytes that one script or library may use. Clients cannot raise it, because nodes share a process. */
+    public static final Directive<Long> CLUSTERARIUM_SCRIPT_MEMORY = ALL.size(
+                    "clusterarium-script-memory", 64L << 20, 1L << 20, 1L << 30)
+            .fixed();
     /** Not of redis-server: a node listens on and talks to its own machine only unless this says yes. */
     public static final Directive<Boolean> CLUSTERARIUM_ALLOW_REMOTE =
             ALL.yesNo("clusterarium-allow-remote", false).fixed();

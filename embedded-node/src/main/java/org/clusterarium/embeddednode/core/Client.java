@@ -33,6 +33,9 @@ public final class Client {
     /** Commands come from our master: never redirected, never answered, never refused as read-only. */
     public boolean isMasterLink;
 
+    /** The client whose script sends its commands; null for a connection. */
+    public @Nullable Client scriptCaller;
+
     public boolean blocked;
 
     /** Ends its block from outside: with that error, or as its timeout would for null. Null where it cannot be ended. */
@@ -106,6 +109,20 @@ public final class Client {
         this.id = id;
         this.remoteAddress = remoteAddress;
         this.localAddress = localAddress;
+    }
+
+    /** The client that sends the commands of a script for this one. It has no connection. */
+    public Client forScript() {
+        Client inner = new Client(0, "lua", "");
+        inner.scriptCaller = this;
+        inner.db = db;
+        inner.authenticated = true;
+        inner.user = user;
+        inner.readOnly = readOnly;
+        inner.asking = asking;
+        inner.isMasterLink = isMasterLink;
+        inner.mayNotBlock = true;
+        return inner;
     }
 
     public long id() {

@@ -13,7 +13,7 @@ public interface CommandCall {
         return client().reply();
     }
 
-    /** Whether EXEC runs it: other commands of the transaction belong together with it. */
+    /** Whether EXEC or a script runs it: their other commands belong together with it. */
     boolean inTransaction();
 
     /** Reports changes to the dataset; a call with changes is propagated verbatim unless {@link #propagateInstead} was used. */
@@ -24,6 +24,9 @@ public interface CommandCall {
 
     /** The call goes to replicas as it is, but not to the AOF: a message rather than a write. */
     void propagateToReplicas();
+
+    /** Its reply repeats the error of a command of its script, which the statistics have counted. */
+    void errorIsCounted();
 
     /** Nothing of this call is propagated. */
     void propagateNothing();

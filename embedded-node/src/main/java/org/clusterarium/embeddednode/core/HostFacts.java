@@ -59,6 +59,11 @@ public interface HostFacts {
         return new NodeNumbers();
     }
 
+    /** What the node needs to run scripts; null where it runs none. */
+    default @Nullable ScriptHost scripts() {
+        return null;
+    }
+
     /** Whether there is a program at that path that this process may run. */
     default boolean isExecutable(String path) {
         return false;

@@ -12,6 +12,12 @@ public interface NodeEnvironment extends ServerEnvironment {
 
     PersistenceService persistence();
 
+    FunctionStore functions();
+
+    /** What commands are told that must not run in the middle of a slow script; null while none runs. */
+    @Nullable
+    String busy();
+
     @Override
     default String mode() {
         return cluster() == null ? "standalone" : "cluster";

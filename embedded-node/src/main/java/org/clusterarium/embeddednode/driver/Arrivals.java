@@ -24,6 +24,9 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
     private String to = "";
     private long waitingBytes;
 
+    /** An arrival has started a slow script, which may call {@link #passDue} again. */
+    private boolean passing;
+
     private record Arrival(Runnable passing, int bytes, long dueNanos) {}
 
     private Arrivals(NodeNetwork network) {
@@ -91,19 +94,29 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
         context.executor().schedule(() -> letPass(context), afterNanos, TimeUnit.NANOSECONDS);
     }
 
-    private void letPass(ChannelHandlerContext context) {
+    /** Lets everything pass whose time has come. */
+    void passDue() {
         boolean isCut = network.isCut(from, to);
         long now = System.nanoTime();
         Arrival next = waiting.peek();
-        while (!isCut && next != null && next.dueNanos() - now <= 0) {
+        while (!isCut && !passing && next != null && next.dueNanos() - now <= 0) {
             // stays the first until it has passed: what arrives meanwhile comes after it
+            passing = true;
             next.passing().run();
+            passing = false;
             waiting.poll();
             waitingBytes -= next.bytes();
             next = waiting.peek();
         }
+    }
+
+    private void letPass(ChannelHandlerContext context) {
+        passDue();
+        Arrival next = waiting.peek();
         if (next != null) {
-            lookAgain(context, isCut ? LOOK_AGAIN_NANOS : Math.max(0, next.dueNanos() - now));
+            lookAgain(
+                    context,
+                    network.isCut(from, to) ? LOOK_AGAIN_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
         } else if (!context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(true);
         }

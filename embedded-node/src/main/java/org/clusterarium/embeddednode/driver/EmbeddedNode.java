@@ -136,7 +136,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 StoredDataset dataset = start.kind().keepsKeys() ? files.dataset() : StoredDataset.EMPTY;
                 NodeDriver.Machine machine =
                         new NodeDriver.Machine(start.config(), startLog, clock, log, files, start.network());
-                NodeCore core = core(nodesConf);
+                NodeCore core = core(nodesConf, new ProcessFacts(new SlowScripts(this::driver, listeners)));
                 NodeDriver created = new NodeDriver(machine, core, group.next());
                 driver = created;
                 created.whenEnding(listeners::closeSoon);
@@ -172,11 +172,10 @@ public final class EmbeddedNode implements AutoCloseable {
             return driver;
         }
 
-        private NodeCore core(@Nullable String nodesConf) throws NodeStartException {
+        private NodeCore core(@Nullable String nodesConf, ProcessFacts process) throws NodeStartException {
             try {
                 return start.kind()
-                        .create(new NodeBoot(
-                                start.config(), start.seed(), nodesConf, new ProcessFacts(), clock.micros()));
+                        .create(new NodeBoot(start.config(), start.seed(), nodesConf, process, clock.micros()));
             } catch (CorruptNodesConfException | AclException | ConfigException e) {
                 throw new NodeStartException(String.valueOf(e.getMessage()), e);
             }

@@ -120,6 +120,10 @@ final class ListeningSockets {
                 });
     }
 
+    List<Channel> all() {
+        return List.copyOf(channels);
+    }
+
     /** Begins to accept. */
     void accept() {
         channels.forEach(channel -> channel.config().setAutoRead(true));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.core.Effect;
@@ -139,7 +140,7 @@ final class NodeDriver {
         stepping = true;
         try {
             Input next = inputs.poll();
-            while (next != null && !ended && doomed.getCount() > 0) {
+            while (next != null && !isEnding()) {
                 performUnlessDoomed(core.step(next, clock.micros()));
                 next = inputs.poll();
             }
@@ -148,6 +149,25 @@ final class NodeDriver {
         } finally {
             stepping = false;
         }
+    }
+
+    /** In the middle of a step: carries out its effects so far, then gives the core the waiting inputs that it admits. */
+    void stepInBetween(List<Effect> effects, Predicate<Input> admitted) {
+        performUnlessDoomed(effects);
+        List<Input> now = inputs.stream().filter(admitted).toList();
+        inputs.removeIf(admitted);
+        for (Input input : now) {
+            if (!isEnding()) {
+                performUnlessDoomed(core.step(input, clock.micros()));
+            }
+        }
+        if (!isEnding()) {
+            flusher.flush();
+        }
+    }
+
+    boolean isEnding() {
+        return ended || doomed.getCount() == 0;
     }
 
     private void perform(Effect effect) {

@@ -5,10 +5,22 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.embeddednode.core.HostFacts;
+import org.clusterarium.embeddednode.core.ScriptHost;
 import org.jspecify.annotations.Nullable;
 
-/** This process, for INFO. */
+/** This process, for INFO and for scripts. */
 final class ProcessFacts implements HostFacts {
+    private final ScriptHost scripts;
+
+    ProcessFacts(ScriptHost scripts) {
+        this.scripts = scripts;
+    }
+
+    @Override
+    public ScriptHost scripts() {
+        return scripts;
+    }
+
     @Override
     public long processId() {
         return ProcessHandle.current().pid();

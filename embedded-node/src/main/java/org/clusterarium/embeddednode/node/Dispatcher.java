@@ -27,6 +27,9 @@ final class Dispatcher implements CommandRunner {
     private final Transactions transactions;
     private final Execution execution = new Execution(false);
     private final Execution queued = new Execution(true);
+
+    /** For the commands of other clients in the middle of a slow script. */
+    private final Execution inBetween = new Execution(false);
     /** When the command before was done: the next one begins then, so that each costs one look at the clock. */
     private long doneNanos;
 
@@ -57,13 +60,18 @@ final class Dispatcher implements CommandRunner {
         }
     }
 
+    Gate gate() {
+        return gate;
+    }
+
     /** A step begins. */
     void begin() {
         doneNanos = kernel.host().nanoTime();
     }
 
     /** The command or sub-command of that call, null when there is none. */
-    private @Nullable Command find(byte[][] args) {
+    @Nullable
+    Command find(byte[][] args) {
         return table.ofCall(args);
     }
 
@@ -93,8 +101,9 @@ final class Dispatcher implements CommandRunner {
             unknown(client, args);
             return true;
         }
-        String refusal = gate.refusal(client, command, args);
-        if (refusal == null && gate.mustWait(client, command)) {
+        Command judged = kernel.scripts.judged(command, args);
+        String refusal = gate.refusal(client, command, judged, args);
+        if (refusal == null && gate.mustWait(client, judged)) {
             return false;
         }
         boolean asked = client.asking;
@@ -104,12 +113,12 @@ final class Dispatcher implements CommandRunner {
             refuse(client, command, refusal);
         } else if (transaction != null && !command.isNeverQueued) {
             int mark = client.reply().length();
-            Transactions.queue(client, transaction, command, args);
+            Transactions.queue(client, transaction, judged, args);
             suppressIfAsked(client, mark);
         } else {
             run(client, command, args);
         }
-        if (!kernel.blocked.isEmpty()) {
+        if (!kernel.blocked.isEmpty() && !kernel.scripts.isRunning()) {
             kernel.blocked.serve();
         }
         if (asked && client.transaction == null) {
@@ -156,7 +165,7 @@ final class Dispatcher implements CommandRunner {
     private void run(Client client, Command command, byte[][] args) {
         int mark = client.reply().length();
         client.running = args;
-        call(execution, client, command, args);
+        call(kernel.scripts.isRunning() ? inBetween : execution, client, command, args);
         client.running = NOTHING;
         suppressIfAsked(client, command.answersByMessages ? client.reply().length() : mark);
     }
@@ -186,7 +195,7 @@ final class Dispatcher implements CommandRunner {
         }
     }
 
-    private void call(Execution call, Client client, Command command, byte[][] args) {
+    void call(Execution call, Client client, Command command, byte[][] args) {
         ReplyWriter reply = client.reply();
         int mark = reply.length();
         kernel.keyspace().mode(gate.expiryMode(client));
@@ -210,13 +219,14 @@ final class Dispatcher implements CommandRunner {
         long nanos = doneNanos - began;
         String error = reply.errorCodeAt(mark);
         command.countCall(error != null, nanos);
-        if (kernel.usage() != null) {
+        if (kernel.usage() != null && client.scriptCaller == null) {
             countUsage(command, args, nanos, reply.length() - mark);
         }
-        if (error != null) {
+        if (error != null && call.countsError()) {
             kernel.stats().error(error);
         }
-        kernel.slowLog.executed(client, command, args, nanos / NANOS_PER_MICRO);
+        kernel.slowLog.executed(
+                client.scriptCaller == null ? client : client.scriptCaller, command, args, nanos / NANOS_PER_MICRO);
         if (call.breaksWatches()) {
             transactions.changed(db, command, args);
         }
@@ -224,7 +234,7 @@ final class Dispatcher implements CommandRunner {
             kernel.blocked.changed(db, command.keys(args));
         }
         if (call.isForReplicas()) {
-            kernel.propagation.message(client.db, args);
+            kernel.propagation.add(client.db, args, false, call.toReplicas);
         } else if (call.propagates()) {
             propagate(call, client, args);
         }
@@ -241,9 +251,10 @@ final class Dispatcher implements CommandRunner {
     private void propagate(Execution call, Client client, byte[][] args) {
         List<byte[][]> instead = call.instead();
         if (instead.isEmpty()) {
-            kernel.propagation.add(client.db, args);
+            kernel.propagation.add(client.db, args, call.toAof, call.toReplicas);
         } else {
-            kernel.atomically(() -> instead.forEach(command -> kernel.propagation.add(client.db, command)));
+            kernel.atomically(() -> instead.forEach(
+                    command -> kernel.propagation.add(client.db, command, call.toAof, call.toReplicas)));
         }
         client.lastWriteOffset = kernel.replication().offset();
     }
@@ -264,7 +275,7 @@ final class Dispatcher implements CommandRunner {
         }
     }
 
-    private void reject(Client client, String error) {
+    void reject(Client client, String error) {
         reject(client, Arguments.bytes(error));
     }
 

@@ -13,11 +13,17 @@ final class Execution implements CommandCall {
     private byte[][] args = {};
     private int changes;
     private boolean silent;
-    private boolean toReplicas;
+    private boolean message;
+    private boolean errorCounted;
     private boolean keepsWatchers;
     private final List<byte[][]> instead = new ArrayList<>();
 
-    /** @param queued whether for commands of transactions */
+    /** Where its writes go; only a script changes that. */
+    boolean toAof = true;
+
+    boolean toReplicas = true;
+
+    /** @param queued whether for commands of transactions and scripts */
     Execution(boolean queued) {
         this.queued = queued;
     }
@@ -27,7 +33,8 @@ final class Execution implements CommandCall {
         args = arguments;
         changes = 0;
         silent = false;
-        toReplicas = false;
+        message = false;
+        errorCounted = false;
         keepsWatchers = false;
         if (!instead.isEmpty()) {
             instead.clear();
@@ -64,12 +71,12 @@ final class Execution implements CommandCall {
 
     @Override
     public void propagateToReplicas() {
-        toReplicas = true;
+        message = true;
     }
 
     /** Whether the call is a message for replicas. */
     boolean isForReplicas() {
-        return toReplicas;
+        return message;
     }
 
     @Override
@@ -100,5 +107,14 @@ final class Execution implements CommandCall {
     /** Commands to propagate in place of the call, empty for the call itself. */
     List<byte[][]> instead() {
         return instead;
+    }
+
+    @Override
+    public void errorIsCounted() {
+        errorCounted = true;
+    }
+
+    boolean countsError() {
+        return !errorCounted;
     }
 }

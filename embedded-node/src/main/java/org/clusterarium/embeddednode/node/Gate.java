@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** May this client run this command here and now? The checks of processCommand (server.c) in its order. */
 final class Gate {
+    static final String OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
+    static final String STALE = "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
+
     private final Kernel kernel;
     private static final Set<String> REDIRECTIONS = Set.of("MOVED", "ASK", "CLUSTERDOWN", "CROSSSLOT", "TRYAGAIN");
     private static final CommandSpec WRITING_EXEC =
@@ -44,9 +47,14 @@ final class Gate {
         return stranger ? "NOAUTH Authentication required." : null;
     }
 
-    /** The error line without dash, or null when the command may run. */
+    /**
+     * The error line without dash, or null when the command may run.
+     *
+     * @param listed the command as the table and the ACL rules have it
+     * @param command the same with the flags of its script, if it has one
+     */
     @Nullable
-    String refusal(Client client, Command command, byte[][] args) {
+    String refusal(Client client, Command listed, Command command, byte[][] args) {
         String caller = callerRefusal(kernel, client, command, args);
         if (caller != null) {
             return caller;
@@ -54,7 +62,7 @@ final class Gate {
         if (client.transaction != null && command.forbiddenInTransactions) {
             return "ERR Command not allowed inside a transaction";
         }
-        String refusal = kernel.access().refusal(client, command, args, false);
+        String refusal = kernel.access().refusal(client, listed, args, false);
         if (refusal == null && command.isNotOffered) {
             refusal = NotOfferedCommands.refusal(command.spec().name());
         }
@@ -62,7 +70,7 @@ final class Gate {
             refusal = elsewhere(client, command, args);
         }
         if (refusal == null && needsMemory(client, command) && kernel.memory.isShort()) {
-            refusal = "OOM command not allowed when used memory > 'maxmemory'.";
+            refusal = OUT_OF_MEMORY;
         }
         String unsaved = refusal == null ? kernel.persistence().refusalOfWrites() : null;
         if (unsaved != null && isRefusedUnsaved(client, command)) {
@@ -76,6 +84,9 @@ final class Gate {
         }
         if (refusal == null && kernel.persistence().isLoading() && !allowedWhileLoading(client, command)) {
             refusal = "LOADING Redis is loading the dataset in memory";
+        }
+        if (refusal == null && kernel.scripts.isRunning() && !command.spec().is(CommandFlag.ALLOW_BUSY)) {
+            refusal = kernel.scripts.busy();
         }
         if (refusal == null && (client.isReplica || client.isMonitor) && command.touchesKeyspace) {
             refusal = "ERR Replica can't interact with the keyspace";
@@ -104,24 +115,35 @@ final class Gate {
     }
 
     private @Nullable String replicationRefusal(Client client, Command command) {
-        ReplicationService replication = kernel.replication();
         boolean writes = command.isWrite || isExecThat(client, command, transaction -> transaction.writes);
-        if (!replication.isReplica()) {
-            long wanted = config.get(Directives.MIN_REPLICAS_TO_WRITE);
-            boolean guarded = writes && wanted > 0 && config.get(Directives.MIN_REPLICAS_MAX_LAG) > 0;
-            return guarded && replication.goodReplicas() < wanted
-                    ? "NOREPLICAS Not enough good replicas to write."
+        String refusal = writes ? roleRefusalOfWrites() : null;
+        if (refusal != null || !isStale()) {
+            return refusal;
+        }
+        return command.allowedWhenStale && !isExecThat(client, command, transaction -> transaction.needsFreshData)
+                ? null
+                : STALE;
+    }
+
+    /** Why this master or replica takes no writes; null if it does. */
+    @Nullable
+    String roleRefusalOfWrites() {
+        ReplicationService replication = kernel.replication();
+        if (replication.isReplica()) {
+            return config.get(Directives.REPLICA_READ_ONLY)
+                    ? "READONLY You can't write against a read only replica."
                     : null;
         }
-        if (writes && config.get(Directives.REPLICA_READ_ONLY)) {
-            return "READONLY You can't write against a read only replica.";
-        }
-        boolean mayBeStale =
-                command.allowedWhenStale && !isExecThat(client, command, transaction -> transaction.needsFreshData);
-        if (!mayBeStale && !config.get(Directives.REPLICA_SERVE_STALE_DATA) && !replication.masterLinkUp()) {
-            return "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
-        }
-        return null;
+        long wanted = config.get(Directives.MIN_REPLICAS_TO_WRITE);
+        boolean guarded = wanted > 0 && config.get(Directives.MIN_REPLICAS_MAX_LAG) > 0;
+        return guarded && replication.goodReplicas() < wanted ? "NOREPLICAS Not enough good replicas to write." : null;
+    }
+
+    /** Whether this is a replica that has lost its master and must not serve old data. */
+    boolean isStale() {
+        return kernel.replication().isReplica()
+                && !config.get(Directives.REPLICA_SERVE_STALE_DATA)
+                && !kernel.replication().masterLinkUp();
     }
 
     static @Nullable String subscriberRefusal(Client client, Command command) {

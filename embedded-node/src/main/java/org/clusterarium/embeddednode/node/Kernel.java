@@ -4,6 +4,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ClusterService;
+import org.clusterarium.embeddednode.core.FunctionStore;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.NodeNumbers;
@@ -30,6 +31,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     final Monitors monitors = new Monitors(this);
     final Memory memory = new Memory(this);
     final Propagation propagation = new Propagation(this);
+    final Scripts scripts = new Scripts(this);
     /** Clients that wait for a key. */
     final BlockedClients blocked;
 
@@ -85,6 +87,20 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         dispatcher = dispatching;
     }
 
+    Dispatcher dispatcher() {
+        return wired(dispatcher);
+    }
+
+    @Override
+    public FunctionStore functions() {
+        return scripts.libraries;
+    }
+
+    @Override
+    public @Nullable String busy() {
+        return scripts.busy();
+    }
+
     void wire(Transactions queueing) {
         transactions = queueing;
     }
@@ -99,7 +115,10 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     @Override
     void begin(long micros) {
         super.begin(micros);
-        databases.now(nowMillis());
+        // no key expires in the middle of a script
+        if (!scripts.isRunning()) {
+            databases.now(nowMillis());
+        }
     }
 
     @Override

@@ -6,6 +6,9 @@ import org.clusterarium.embeddednode.config.Directives;
 final class Memory {
     private static final long SAMPLE_MICROS = 10_000;
 
+    /** An empty server needs memory too: {@code maxmemory 1} refuses every write. */
+    private static final long EMPTY_BYTES = 2;
+
     private final Kernel kernel;
     private long sampledMicros = Long.MIN_VALUE / 2;
     private long used;
@@ -21,7 +24,7 @@ final class Memory {
         }
         if (kernel.nowMicros() - sampledMicros >= SAMPLE_MICROS) {
             sampledMicros = kernel.nowMicros();
-            used = kernel.keyspace().memoryBytes();
+            used = Math.max(EMPTY_BYTES, kernel.keyspace().memoryBytes());
         }
         return used > most;
     }

@@ -20,7 +20,6 @@ import org.clusterarium.embeddednode.data.command.ConnectionCommands;
 import org.clusterarium.embeddednode.data.command.DatasetCommands;
 import org.clusterarium.embeddednode.data.command.DebugCommands;
 import org.clusterarium.embeddednode.data.command.DisabledClusterCommands;
-import org.clusterarium.embeddednode.data.command.FunctionCommands;
 import org.clusterarium.embeddednode.data.command.InfoCommand;
 import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
 import org.clusterarium.embeddednode.data.command.MigrateCommand;
@@ -86,13 +85,14 @@ public final class NodeFactory {
         rows.addAll(new ConfigCommands(kernel, kernel.config(), kernel::resetStats).specs());
         rows.addAll(new InfoCommand(
                         kernel, kernel.keyspace(), kernel.stats(), kernel.pubsub(), kernel.host(), introspection)
+                .with("memory", kernel.scripts::info)
                 .specs());
         rows.addAll(new PubSubCommands(kernel, kernel.pubsub()).specs());
         rows.addAll(kernel.slowLog.specs());
         rows.addAll(kernel.monitors.specs());
         rows.addAll(debug.debugSpecs());
         rows.addAll(debug.latencySpecs());
-        rows.addAll(new FunctionCommands(kernel.config().get(Directives.ANSWER_AS)).specs());
+        rows.addAll(kernel.scripts.specs());
         return rows;
     }
 }

@@ -12,8 +12,7 @@ final class Propagation {
     private static final byte[][] MULTI = {Arguments.bytes("MULTI")};
     private static final byte[][] EXEC = {Arguments.bytes("EXEC")};
 
-    /** @param persistent whether the AOF gets it too */
-    private record Write(int db, byte[][] command, boolean persistent) {}
+    private record Write(int db, byte[][] command, boolean toAof, boolean toReplicas) {}
 
     private final Kernel kernel;
     private final List<Write> pending = new ArrayList<>();
@@ -35,7 +34,7 @@ final class Propagation {
         }
         List<Write> writes = List.copyOf(pending);
         pending.clear();
-        boolean block = writes.stream().filter(Write::persistent).count() > 1;
+        boolean block = writes.stream().filter(Write::toAof).count() > 1;
         if (block) {
             kernel.replication().propagate(writes.get(0).db(), MULTI);
         }
@@ -46,15 +45,12 @@ final class Propagation {
     }
 
     void add(int db, byte[][] command) {
-        add(new Write(db, command, true));
+        add(db, command, true, true);
     }
 
-    /** A message that replicas get, but not the AOF. */
-    void message(int db, byte[][] command) {
-        add(new Write(db, command, false));
-    }
-
-    private void add(Write write) {
+    /** Messages are for replicas only, and a script can choose. */
+    void add(int db, byte[][] command, boolean toAof, boolean toReplicas) {
+        Write write = new Write(db, command, toAof, toReplicas);
         if (depth == 0) {
             send(write);
         } else {
@@ -63,10 +59,12 @@ final class Propagation {
     }
 
     private void send(Write write) {
-        if (write.persistent()) {
+        if (write.toAof() && write.toReplicas()) {
             kernel.replication().propagate(write.db(), write.command());
-        } else {
+        } else if (write.toReplicas()) {
             kernel.replication().propagateToReplicas(write.db(), write.command());
+        } else if (write.toAof() && !kernel.persistence().isLoading()) {
+            kernel.persistence().append(write.db(), write.command());
         }
     }
 }

@@ -48,9 +48,20 @@ public final class RedisNodeCore implements NodeCore {
             route(input);
             dropForeignChannels();
         }
-        clientInputs.runReady();
-        kernel.clients().flushPending();
+        if (!kernel.scripts.isRunning()) {
+            clientInputs.runReady();
+            kernel.clients().flushPending();
+        }
         return kernel.effects();
+    }
+
+    /** Clients get BUSY during a slow script, and other nodes get their PONG. Timers, the master and files wait. */
+    static boolean isAdmittedWhileBusy(Input input) {
+        return isOfBus(input)
+                || input instanceof Input.ClientOpened
+                || input instanceof Input.ClientCommands
+                || input instanceof Input.ClientProtocolError
+                || input instanceof Input.ClientClosed;
     }
 
     private void dropForeignChannels() {

@@ -54,6 +54,13 @@ abstract class ServerFrame implements ServerEnvironment {
         return effects;
     }
 
+    /** The effects so far; the step goes on without them. */
+    List<Effect> takeEffects() {
+        List<Effect> taken = effects;
+        effects = new ArrayList<>();
+        return taken;
+    }
+
     HostFacts host() {
         return host;
     }

@@ -104,11 +104,11 @@ class ReloadTest {
         await(() -> wanted.test(info(server)), "rewriting");
     }
 
-    private interface Condition {
+    interface Condition {
         boolean holds() throws IOException;
     }
 
-    private static void await(Condition wanted, String otherwise) throws IOException {
+    static void await(Condition wanted, String otherwise) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!wanted.holds()) {
             assertThat(System.nanoTime()).as(otherwise).isLessThan(deadline);

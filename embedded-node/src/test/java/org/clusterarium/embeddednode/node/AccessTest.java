@@ -206,8 +206,8 @@ class AccessTest {
 
     @Test
     void whatTheNodeDoesNotOfferIsNamedAndRefused() {
-        assertThat(node.ask("EVAL x 0"))
-                .isEqualTo("-ERR the command 'eval' of redis-server is not offered by this node\r\n");
-        assertThat(node.ask("COMMAND INFO eval")).isEqualTo("*1\r\n$-1\r\n");
+        assertThat(node.ask("MODULE LIST"))
+                .isEqualTo("-ERR the command 'module|list' of redis-server is not offered by this node\r\n");
+        assertThat(node.ask("COMMAND INFO module")).isEqualTo("*1\r\n$-1\r\n");
     }
 }

@@ -176,8 +176,7 @@ class AclSameAsRedisTest {
     void commandsThatTheNodeDoesNotHaveAreNeverAllowed() {
         TestNode node = completeNode();
         node.reply("ACL", "SETUSER", "u", "on", "+@all", "~a*");
-        for (String call : List.of(
-                "eval x 1 b", "fcall f 1 b", "georadius b 1 1 1 m", "geosearchstore a b frommember m byradius 1 m")) {
+        for (String call : List.of("pfdebug getreg b", "lolwut version 5")) {
             assertThat(node.reply(("ACL DRYRUN u " + call).split(" ")))
                     .contains("ERR Command '" + call.substring(0, call.indexOf(' ')) + "' not found");
         }

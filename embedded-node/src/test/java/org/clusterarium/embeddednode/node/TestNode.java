@@ -12,6 +12,8 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
+import org.clusterarium.embeddednode.core.ScriptHost;
+import org.clusterarium.embeddednode.lua.LuaEngine;
 import org.clusterarium.embeddednode.resp.RequestDecoder;
 
 /** A node driven by hand: text goes in as a client would send it, text comes out. Time stands still until told. */
@@ -25,7 +27,12 @@ final class TestNode {
     /** With the parts of a real node instead of {@link #parts}. */
     boolean complete;
 
-    HostFacts host = HostFacts.NONE;
+    HostFacts host = new HostFacts() {
+        @Override
+        public ScriptHost scripts() {
+            return LuaEngine::create;
+        }
+    };
     private NodeCore core;
     private long clients;
 

@@ -38,11 +38,13 @@ public final class RelaySkill {
                 && replies.get(1).equals(NodeReply.Text.of("OK"));
     }
 
-    /** Whether its version can take part at all. */
+    /** Whether its version can take part at all. Java nodes could, but labs are there to show MIGRATE and ASK. */
     public static boolean withstands(NodeReply info) {
-        return ReportedVersion.of(InfoParser.parse(info.text().orElse("")))
-                .filter(version -> !KnownDefect.SETSLOT_WAITS.affects(version))
-                .isPresent();
+        InfoReply server = InfoParser.parse(info.text().orElse(""));
+        return server.text("clusterarium_version").isEmpty()
+                && ReportedVersion.of(server)
+                        .filter(version -> !KnownDefect.SETSLOT_WAITS.affects(version))
+                        .isPresent();
     }
 
     /**

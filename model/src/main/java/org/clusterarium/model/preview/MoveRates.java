@@ -19,7 +19,7 @@ public record MoveRates(
         boolean isMeasured) {
     public static final MoveRates DEFAULT = new MoveRates(60_000, 100e6, 0.2, Double.POSITIVE_INFINITY, false);
 
-    /** Of Java nodes in a window with its probe at work: they run no scripts, so that each slot takes a MIGRATE of its own. */
+    /** Of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
     private static final MoveRates LAB = new MoveRates(60_000, 100e6, 3, Double.POSITIVE_INFINITY, false);
 
     /**

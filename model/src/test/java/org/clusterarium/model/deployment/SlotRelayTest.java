@@ -108,6 +108,8 @@ class SlotRelayTest {
         assertThat(RelaySkill.shownBy(List.of(list(watch, setslot), ok))).isTrue();
         assertThat(RelaySkill.withstands(redis)).isTrue();
         assertThat(RelaySkill.withstands(valkey)).isFalse();
+        assertThat(RelaySkill.withstands(NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
+                .isFalse();
         assertThat(RelaySkill.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
                 .as("servers before 7.0")
                 .isFalse();

@@ -8,6 +8,8 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
 import org.clusterarium.embeddednode.core.NodeNumbers;
+import org.clusterarium.embeddednode.core.ScriptHost;
+import org.clusterarium.embeddednode.lua.LuaEngine;
 import org.clusterarium.embeddednode.node.NodeFactory;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.engine.CoreFactory;
@@ -39,7 +41,12 @@ public final class RedisCores implements CoreFactory {
     }
 
     /** A node without a process of its own: the numbers of nodes are all that it learns from outside. */
-    private record SimulatedProcess(NodeNumbers nodeNumbers) implements HostFacts {}
+    private record SimulatedProcess(NodeNumbers nodeNumbers) implements HostFacts {
+        @Override
+        public ScriptHost scripts() {
+            return LuaEngine::create;
+        }
+    }
 
     @Override
     public NodeCore boot(BootRequest request) {

@@ -29,6 +29,8 @@ class ArchitectureTest {
                     "embeddednode.core..",
                     "embeddednode.data.keyspace..",
                     "embeddednode.node..",
+                    "embeddednode.data.script..",
+                    "embeddednode.lua..",
                     "embeddednode.data.rdb..",
                     "embeddednode.protocol.replication..",
                     "embeddednode.resp..",
@@ -64,6 +66,7 @@ class ArchitectureTest {
                         ROOT + "simulator.workload.."),
                 PackageRules.onlyUsedIn("javafx..", ROOT + "views..", ROOT + "app..", ROOT + "screenshots.."),
                 PackageRules.onlyUsedIn("com.fasterxml..", ROOT + "app.."),
+                PackageRules.onlyUsedIn("org.luaj..", ROOT + "embeddednode.lua.."),
                 PackageRules.namedOnlyIn(
                         Shape.class,
                         ROOT + "model.topology.",

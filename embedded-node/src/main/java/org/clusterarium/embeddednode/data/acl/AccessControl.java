@@ -199,7 +199,12 @@ public final class AccessControl implements AccessService {
     public boolean authenticate(Client client, byte[] command, byte[] name, byte[] password) {
         AclUser user = users.get(Latin.text(name));
         if (user == null || !user.isEnabled() || !(user.needsNoPassword() || knows(user, password))) {
-            log.add(client, Denial.Reason.AUTH, client.transaction != null, Latin.text(command), Latin.text(name));
+            log.add(
+                    client,
+                    Denial.Reason.AUTH,
+                    context(client.transaction != null),
+                    Latin.text(command),
+                    Latin.text(name));
             return false;
         }
         client.user = user;
@@ -244,23 +249,43 @@ public final class AccessControl implements AccessService {
      * @param inExec the command was allowed when it was queued
      */
     public @Nullable String refusal(Client client, Command command, byte[][] args, boolean inExec) {
-        User user = client.user;
-        if (user == null || user.mayDoEverything()) {
-            return null;
-        }
-        AclUser judged = (AclUser) user;
-        Denial denial = judged.denial(command, args);
+        Denial denial = noted(client, command, args, context(inExec || client.transaction != null));
         if (denial == null) {
             return null;
         }
-        byte[] object = denial.object();
-        log.add(
-                client,
-                denial.reason(),
-                inExec || client.transaction != null,
-                object == null ? command.spec().name() : Latin.text(object),
-                judged.key());
         return inExec ? denial.refusalInExec() : denial.refusal(command.spec().name());
+    }
+
+    /** As {@link #refusal}, for a command of the client's script. */
+    public @Nullable String refusalInScript(Client client, Command command, byte[][] args) {
+        Denial denial = noted(client, command, args, "lua");
+        return denial == null ? null : denial.refusalInScript();
+    }
+
+    /** Asks without a note for ACL LOG. */
+    public boolean mayRun(Client client, Command command, byte[][] args) {
+        return !(client.user instanceof AclUser user) || user.denial(command, args) == null;
+    }
+
+    private static String context(boolean inTransaction) {
+        return inTransaction ? "multi" : "toplevel";
+    }
+
+    private @Nullable Denial noted(Client client, Command command, byte[][] args, String context) {
+        if (!(client.user instanceof AclUser user) || user.mayDoEverything()) {
+            return null;
+        }
+        Denial denial = user.denial(command, args);
+        if (denial != null) {
+            byte[] object = denial.object();
+            log.add(
+                    client,
+                    denial.reason(),
+                    context,
+                    object == null ? command.spec().name() : Latin.text(object),
+                    user.key());
+        }
+        return denial;
     }
 
     @Override

@@ -56,14 +56,8 @@ final class AclLog {
     }
 
     /** Notes a denial; object and user have one character for each byte. */
-    void add(Client client, Denial.Reason reason, boolean inTransaction, String object, String user) {
-        Entry added = new Entry(
-                reason,
-                inTransaction ? "multi" : "toplevel",
-                object,
-                user,
-                Latin.ofUnicode(listing.line(client)),
-                node.nowMillis());
+    void add(Client client, Denial.Reason reason, String context, String object, String user) {
+        Entry added = new Entry(reason, context, object, user, Latin.ofUnicode(listing.line(client)), node.nowMillis());
         Entry known = like(added);
         if (known != null) {
             known.client = added.client;

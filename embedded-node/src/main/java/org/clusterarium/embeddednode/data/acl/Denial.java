@@ -50,4 +50,14 @@ record Denial(Reason reason, int position, byte @Nullable [] object) {
         return "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
                 + "This command is no longer allowed for the following reason: " + why;
     }
+
+    /** Error line for a command of a script (scriptVerifyACL, script.c). */
+    String refusalInScript() {
+        return "ERR The user executing the script "
+                + switch (reason) {
+                    case COMMAND -> "can't run this command or subcommand";
+                    case KEY -> "can't access at least one of the keys mentioned in the command arguments";
+                    default -> "can't publish to the channel mentioned in the command";
+                };
+    }
 }

@@ -1,10 +1,14 @@
 package org.clusterarium.embeddednode.data.command;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
+import org.clusterarium.embeddednode.core.ScriptFlag;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the table at work: its specification with the flags the dispatcher asks for on each call, its sub-commands, its counters. */
@@ -52,6 +56,13 @@ public final class Command {
     /** Whether its replies are messages, which reach a client that wants no replies too (CLIENT REPLY). */
     public final boolean answersByMessages;
 
+    /** Whether it is EVAL, FCALL or one of their variants. */
+    public final boolean runsScript;
+
+    /** Whether a script must not send it. MIGRATE waits for another server, which a script cannot do here. */
+    public final boolean forbiddenInScripts;
+
+    private final Map<Set<ScriptFlag>, Command> variants = new HashMap<>();
     private @Nullable CommandTable children;
     private long calls;
     private long rejected;
@@ -68,6 +79,8 @@ public final class Command {
         this.mayReplicate = isWrite || spec.is(CommandFlag.MAY_REPLICATE);
         this.needsMemory = spec.is(CommandFlag.DENYOOM);
         this.forbiddenInTransactions = spec.is(CommandFlag.NO_MULTI);
+        this.runsScript = spec.name().startsWith("eval") || spec.name().startsWith("fcall");
+        this.forbiddenInScripts = spec.is(CommandFlag.NOSCRIPT) || spec.name().equals("migrate");
         this.isExec = spec.name().equals("exec");
         this.isNotOffered = spec.is(CommandFlag.NOT_OFFERED);
         this.isForSubscribers = FOR_SUBSCRIBERS.contains(spec.name());
@@ -75,6 +88,25 @@ public final class Command {
         this.wakes = !spec.group().equals("stream") || WAKING_READERS.contains(spec.name());
         this.isNeverQueued = NEVER_QUEUED.contains(spec.name());
         this.touchesKeyspace = isWrite || spec.is(CommandFlag.READONLY) || spec.is(CommandFlag.MAY_REPLICATE);
+    }
+
+    /** This command with the flags that follow from those of its script. For checks only: it has no counters of its own. */
+    public Command withScriptFlags(Set<ScriptFlag> declared) {
+        return variants.computeIfAbsent(declared, script -> {
+            Set<CommandFlag> flags = EnumSet.copyOf(spec.flags());
+            flags.removeAll(List.of(CommandFlag.STALE, CommandFlag.MAY_REPLICATE));
+            if (!script.contains(ScriptFlag.NO_WRITES)) {
+                flags.add(CommandFlag.WRITE);
+            }
+            if (!script.contains(ScriptFlag.NO_WRITES) && !script.contains(ScriptFlag.ALLOW_OOM)) {
+                flags.add(CommandFlag.DENYOOM);
+            }
+            if (script.contains(ScriptFlag.ALLOW_STALE)) {
+                flags.add(CommandFlag.STALE);
+            }
+            return new Command(
+                    new CommandSpec(spec.name(), spec.arity(), flags, spec.keys(), spec.doc(), spec.handler()));
+        });
     }
 
     void children(CommandTable table) {

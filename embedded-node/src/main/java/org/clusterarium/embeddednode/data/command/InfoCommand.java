@@ -163,4 +163,10 @@ public final class InfoCommand {
             }
         }
     }
+
+    /** Lets another part of the node add its lines to a section. */
+    public InfoCommand with(String section, Consumer<StringBuilder> more) {
+        sections.merge(section, more, Consumer::andThen);
+        return this;
+    }
 }

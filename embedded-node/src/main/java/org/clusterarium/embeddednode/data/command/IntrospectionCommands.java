@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import org.clusterarium.embeddednode.core.CommandCall;
+import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +145,7 @@ public final class IntrospectionCommands {
             throw new CommandError("ERR Invalid number of arguments specified for command");
         }
         List<byte[]> keys = command.keys(inner);
-        if (keys.isEmpty()) {
+        if (keys.isEmpty() && !command.spec().is(CommandFlag.NO_MANDATORY_KEYS)) {
             throw new CommandError("ERR Invalid arguments specified for command");
         }
         call.reply().array(keys.size());

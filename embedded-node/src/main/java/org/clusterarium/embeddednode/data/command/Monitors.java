@@ -50,7 +50,7 @@ public final class Monitors {
     /** A command runs. */
     public void executed(Client client, int db, Command command, byte[][] args) {
         CommandSpec spec = command.spec();
-        if (spec.is(CommandFlag.SKIP_MONITOR) || spec.is(CommandFlag.ADMIN)) {
+        if ((spec.is(CommandFlag.SKIP_MONITOR) && !command.runsScript) || spec.is(CommandFlag.ADMIN)) {
             return;
         }
         String line = line(client, db, Redaction.of(args));

@@ -14,18 +14,17 @@ import org.clusterarium.embeddednode.core.CommandSpec;
  * name them, so that users come over from a redis-server with their rules as they are.
  */
 public final class NotOfferedCommands {
-    /** Group, then names with their flags: w write, r readonly, f fast, a admin, b blocking. */
+    /** Group, then names with their flags: w write, r readonly, f fast, a admin, n noscript, b blocking. */
     private static final List<String> GROUPS = List.of(
             "cluster: failover/a cluster|addslots/a cluster|addslotsrange/a cluster|bumpepoch/a cluster|count-failure-reports/a "
                     + "cluster|countkeysinslot cluster|delslots/a cluster|delslotsrange/a cluster|failover/a cluster|flushslots/a "
                     + "cluster|forget/a cluster|getkeysinslot cluster|help cluster|info cluster|keyslot cluster|links cluster|meet/a "
-                    + "cluster|myid cluster|nodes cluster|replicas/a cluster|replicate/a cluster|reset/a cluster|saveconfig/a "
+                    + "cluster|myid cluster|nodes cluster|replicas/a cluster|replicate/a cluster|reset/an cluster|saveconfig/a "
                     + "cluster|set-config-epoch/a cluster|setslot/a cluster|shards cluster|slaves/a cluster|slots",
             "geo: geoadd/w geodist/r geohash/r geopos/r georadius/w georadius_ro/r georadiusbymember/w georadiusbymember_ro/r "
                     + "geosearch/r geosearchstore/w",
             "hyperloglog: pfdebug/wa pfselftest/a",
-            "scripting: eval eval_ro/r evalsha evalsha_ro/r fcall fcall_ro/r function|delete/w function|kill function|load/w "
-                    + "function|stats script script|debug script|exists script|flush script|help script|kill script|load",
+            "scripting: script|debug",
             "server: latency|graph/a latency|histogram/a lolwut/rf memory|doctor memory|malloc-stats "
                     + "memory|purge memory|stats module module|help module|list/a module|load/a module|loadex/a module|unload/a");
 
@@ -76,6 +75,7 @@ public final class NotOfferedCommands {
                         case 'r' -> CommandFlag.READONLY;
                         case 'f' -> CommandFlag.FAST;
                         case 'a' -> CommandFlag.ADMIN;
+                        case 'n' -> CommandFlag.NOSCRIPT;
                         default -> CommandFlag.BLOCKING;
                     });
         }

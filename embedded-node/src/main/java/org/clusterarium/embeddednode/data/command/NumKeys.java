@@ -7,11 +7,11 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Keys after their number: {@code numkeys key [key …]} (genericGetKeys, db.c). */
-final class NumKeys {
+public final class NumKeys {
     private NumKeys() {}
 
     /** Finds the keys of calls whose number of keys is at that place. */
-    static CommandSpec.KeyFinder at(int place) {
+    public static CommandSpec.KeyFinder at(int place) {
         return args -> new ArrayList<>(found(args, place));
     }
 

@@ -51,7 +51,7 @@ public final class SortCommands {
         Database db = keyspace.db(call.client().db);
         Entry entry = db.read(call.args()[1]);
         boolean isSet = entry != null && entry.value() instanceof SetValue;
-        if (request.keepsOrder() && isSet && request.destination != null) {
+        if (request.keepsOrder() && isSet && (request.destination != null || call.client().scriptCaller != null)) {
             request.by = null;
             request.alphabetically = true;
         }

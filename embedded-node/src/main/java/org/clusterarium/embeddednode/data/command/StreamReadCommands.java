@@ -5,6 +5,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
@@ -47,6 +48,12 @@ public final class StreamReadCommands {
     private void read(CommandCall call, boolean groups) {
         call.keepWatchers();
         StreamReadOptions options = StreamReadOptions.of(call.args(), groups, node.nowMillis());
+        if (options.blockMillis >= 0
+                && call.client().scriptCaller != null
+                && !node.config().get(Directives.ANSWER_AS).isNewerThanRedis7()) {
+            throw new CommandError(
+                    "ERR " + Arguments.text(call.args()[0]) + " command is not allowed with BLOCK option from scripts");
+        }
         List<Source> sources = sources(call, options);
         ReplyWriter reply = call.reply();
         int mark = reply.length();

@@ -27,6 +27,11 @@ final class AofCommands implements DatasetParts {
     private int database = -1;
 
     @Override
+    public void library(byte[] code) {
+        write(text("FUNCTION"), text("LOAD"), code);
+    }
+
+    @Override
     public void entry(int db, byte[] key, Value value, long expireAtMillis) {
         if (db != database) {
             database = db;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import org.clusterarium.embeddednode.core.FunctionStore;
 import org.clusterarium.embeddednode.core.StoredDataset.AofPart;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
@@ -18,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class AofReplay {
     private final ValueFactory values;
     private final KeyspaceVisitor keys;
+    private final FunctionStore functions;
     private final Consumer<byte[][]> commands;
 
-    /** Entries of RDB images go to the one, commands to the other, in order. */
-    AofReplay(ValueFactory values, KeyspaceVisitor keys, Consumer<byte[][]> commands) {
+    /** Keys, libraries and commands are passed on in the order of the file. */
+    AofReplay(ValueFactory values, KeyspaceVisitor keys, FunctionStore functions, Consumer<byte[][]> commands) {
         this.values = values;
         this.keys = keys;
+        this.functions = functions;
         this.commands = commands;
     }
 
@@ -79,7 +82,9 @@ final class AofReplay {
 
     private int replayImage(AofPart part) throws CorruptAofException {
         try {
-            return RdbReader.read(part.content(), values, keys).length();
+            RdbReader.Summary summary = RdbReader.read(part.content(), values, keys);
+            summary.loadLibraries(functions);
+            return summary.length();
         } catch (RdbFormatException e) {
             throw new CorruptAofException(part.name(), String.valueOf(e.getMessage()));
         }

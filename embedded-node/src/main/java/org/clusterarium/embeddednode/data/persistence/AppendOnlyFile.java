@@ -154,6 +154,7 @@ final class AppendOnlyFile {
                 ? AofIncrement.CONTINUED
                 : state == State.OPENING ? AofIncrement.AFTERWARDS : AofIncrement.NONE;
         DatasetParts parts = image ? DatasetImage.base(node) : new AofCommands();
+        node.functions().code().forEach(parts::library);
         long began = node.nowMillis();
         long before = increment == AofIncrement.AFTERWARDS ? 0 : size;
         size = before;

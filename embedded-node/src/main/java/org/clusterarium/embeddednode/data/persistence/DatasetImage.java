@@ -18,6 +18,7 @@ public final class DatasetImage {
         describe(node, writer::aux);
         history(replicationId, offset, writer::aux);
         writer.aux("aof-base", "0");
+        node.functions().code().forEach(writer::library);
         node.keyspace().forEach(writer);
         return writer.finish();
     }
@@ -30,6 +31,7 @@ public final class DatasetImage {
             history(id, node.replication().offset(), parts::aux);
         }
         parts.aux("aof-base", "0");
+        node.functions().code().forEach(parts::library);
         return parts;
     }
 

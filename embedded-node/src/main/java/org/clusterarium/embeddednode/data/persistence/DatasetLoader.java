@@ -55,6 +55,7 @@ final class DatasetLoader {
         }
         try {
             RdbReader.Summary summary = RdbReader.read(rdb, node.keyspace().values(), skippingExpired());
+            summary.loadLibraries(node.functions());
             resumeHistory(summary);
             node.log(
                     LogLevel.NOTICE,
@@ -95,7 +96,7 @@ final class DatasetLoader {
 
     private Outcome loadAof(List<AofPart> parts) {
         AofReplay replay =
-                new AofReplay(node.keyspace().values(), node.keyspace().loader(), this::execute);
+                new AofReplay(node.keyspace().values(), node.keyspace().loader(), node.functions(), this::execute);
         for (int i = 0; i < parts.size(); i++) {
             AofPart part = parts.get(i);
             try {

@@ -57,15 +57,19 @@ final class Shutdown {
                 }
             }
         }
+        String busy = node.busy();
         if (save && nosave || abort && call.args().length > 2) {
             call.reply().error("ERR syntax error");
         } else if (abort) {
             abort(call);
+        } else if (busy != null && !nosave) {
+            call.reply().error(busy);
         } else {
             mode = save ? Mode.SAVE : nosave ? Mode.NOSAVE : Mode.BY_SAVE_POINTS;
             requester = call.client();
             node.clients().block(call.client());
-            begin("User requested shutdown...", now);
+            // no timer runs during a script, so the node cannot wait for replicas
+            begin("User requested shutdown...", now || busy != null);
         }
     }
 

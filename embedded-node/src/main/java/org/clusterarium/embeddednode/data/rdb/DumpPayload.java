@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.data.rdb;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
@@ -28,14 +30,28 @@ public final class DumpPayload {
         return footed(out, RdbFormat.VERSION_WRITTEN);
     }
 
-    /** What FUNCTION DUMP answers where there are no functions: only version and checksum. */
-    public static byte[] ofNoFunctions() {
-        return footed(new RdbOutput(), RdbFormat.VERSION_WRITTEN);
+    /** What FUNCTION DUMP answers for the code of those libraries. */
+    public static byte[] ofFunctions(List<byte[]> libraries, boolean compress) {
+        RdbOutput out = new RdbOutput(compress);
+        libraries.forEach(code -> RdbWriter.writeLibrary(out, code));
+        return footed(out, libraries.isEmpty() ? RdbFormat.VERSION_WRITTEN : RdbFormat.VERSION_WITH_STREAMS);
     }
 
-    /** Whether an intact payload of FUNCTION DUMP holds no library. */
-    public static boolean hasNoFunctions(byte[] payload) {
-        return payload.length == FOOTER;
+    /**
+     * The code of the libraries in an intact payload of FUNCTION DUMP.
+     *
+     * @throws RdbFormatException if it holds something else
+     */
+    public static List<byte[]> functions(byte[] payload) {
+        RdbInput in = new RdbInput(payload, 0, payload.length - FOOTER);
+        List<byte[]> libraries = new ArrayList<>();
+        while (in.remaining() > 0) {
+            if (in.readByte() != RdbFormat.FUNCTION) {
+                throw in.damaged("Not a library of functions");
+            }
+            libraries.add(in.readString());
+        }
+        return libraries;
     }
 
     private static byte[] footed(RdbOutput out, int version) {

@@ -46,6 +46,11 @@ public final class RdbParts implements DatasetParts {
     }
 
     @Override
+    public void library(byte[] code) {
+        RdbWriter.writeLibrary(out, code);
+    }
+
+    @Override
     public void entry(int db, byte[] key, Value value, long expireAtMillis) {
         if (db != database) {
             select(db);

@@ -1,11 +1,15 @@
 package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.embeddednode.core.FunctionStore;
+import org.clusterarium.embeddednode.core.ScriptException;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
@@ -24,6 +28,7 @@ public final class RdbReader {
     private final Map<String, String> aux = new LinkedHashMap<>();
     private long expireAtMillis = KeyspaceVisitor.NO_EXPIRY;
     private int database;
+    private final List<byte[]> libraries = new ArrayList<>();
 
     private RdbReader(byte[] bytes, ValueFactory values) {
         this.values = values;
@@ -35,9 +40,23 @@ public final class RdbReader {
      * What is known of an image besides its keys.
      *
      * @param aux pieces of information such as {@code repl-id}, in file order
+     * @param libraries the code of its libraries of functions
      * @param length bytes of the image, checksum included; what follows is not RDB (an AOF may go on with commands)
      */
-    public record Summary(Map<String, String> aux, int length) {}
+    public record Summary(Map<String, String> aux, List<byte[]> libraries, int length) {
+        /**
+         * Gives a node the libraries in place of its own.
+         *
+         * @throws RdbFormatException if one cannot be loaded
+         */
+        public void loadLibraries(FunctionStore functions) {
+            try {
+                functions.replace(libraries);
+            } catch (ScriptException e) {
+                throw new RdbFormatException("Failed loading library: " + e.text(), length);
+            }
+        }
+    }
 
     /** Whether the bytes begin like an RDB image. */
     public static boolean isRdb(byte[] bytes) {
@@ -61,7 +80,7 @@ public final class RdbReader {
         if (version >= 5) {
             reader.checkSum();
         }
-        return new Summary(reader.aux, reader.input.position());
+        return new Summary(reader.aux, reader.libraries, reader.input.position());
     }
 
     private static int version(byte[] bytes, ServerVersion reader) {
@@ -100,7 +119,7 @@ public final class RdbReader {
                 case RdbFormat.EXPIRE_SECONDS -> expireAtMillis = input.readLittleEndian(4) * 1000;
                 case RdbFormat.IDLE -> skipLengths(1);
                 case RdbFormat.FREQUENCY -> input.readByte();
-                case RdbFormat.FUNCTION -> input.readString();
+                case RdbFormat.FUNCTION -> libraries.add(input.readString());
                 default -> readKey(opcode, visitor);
             }
             opcode = input.readByte();

@@ -27,6 +27,17 @@ public final class RdbWriter implements KeyspaceVisitor {
         image.writeString(value);
     }
 
+    /** A library of functions; before the first key. They came with the same version as the streams that are written. */
+    public void library(byte[] code) {
+        writeLibrary(image, code);
+        version = RdbFormat.VERSION_WITH_STREAMS;
+    }
+
+    static void writeLibrary(RdbOutput out, byte[] code) {
+        out.writeByte(RdbFormat.FUNCTION);
+        out.writeString(code);
+    }
+
     @Override
     public void entry(int db, byte[] key, Value value, long expireAtMillis) {
         beginKey(db, expireAtMillis);

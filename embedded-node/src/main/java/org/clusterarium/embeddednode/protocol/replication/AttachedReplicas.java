@@ -27,6 +27,8 @@ final class AttachedReplicas {
     AttachedReplicas(NodeEnvironment node, ReplicationHistory history) {
         this.node = node;
         this.history = history;
+        // the first replica gets a PING at once, unless the period was made longer
+        lastPingMillis = node.nowMillis() - Directives.REPL_PING_REPLICA_PERIOD.defaultValue() * 1000;
     }
 
     /** The replica that this client is, or is becoming. */

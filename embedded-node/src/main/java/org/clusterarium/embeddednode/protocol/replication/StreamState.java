@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.LogLevel;
-import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 import org.clusterarium.embeddednode.resp.CommandScanner;
 import org.clusterarium.embeddednode.resp.CommandScanner.MalformedCommandException;
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Synchronised: the master's writes arrive one by one, and are acknowledged every second. */
 final class StreamState implements MasterLinkState {
     private static final long ACK_PERIOD_MILLIS = 1000;
-    /** This node keeps none. */
-    private static final String FUNCTIONS = "function";
 
     private final MasterFollower follower;
     private final Client master;
@@ -98,9 +95,7 @@ final class StreamState implements MasterLinkState {
                     "== CRITICAL == This replica is sending an error to its master: '"
                             + new String(reply, StandardCharsets.UTF_8).trim() + "' after processing the command '"
                             + new String(command[0], StandardCharsets.UTF_8) + "'");
-            if (!Arguments.is(command[0], FUNCTIONS)) {
-                follower.synchroniseAgain();
-            }
+            follower.synchroniseAgain();
         }
     }
 

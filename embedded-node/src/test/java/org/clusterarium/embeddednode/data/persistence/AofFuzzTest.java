@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Effect;
+import org.clusterarium.embeddednode.core.FunctionStore;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.NodeBoot;
@@ -26,6 +27,16 @@ import org.junit.jupiter.api.Timeout;
 
 /** Append-only files, damaged: read up to a cut end, or refused with the place of the damage. */
 class AofFuzzTest {
+    private static final FunctionStore NO_FUNCTIONS = new FunctionStore() {
+        @Override
+        public List<byte[]> code() {
+            return List.of();
+        }
+
+        @Override
+        public void replace(List<byte[]> code) {}
+    };
+
     private static final int INPUTS = Mutations.inputs(200_000);
 
     private static byte[] resource(String name) throws IOException {
@@ -55,7 +66,8 @@ class AofFuzzTest {
             byte[] input = mutations.next();
             Mutations.bounded(input, () -> {
                 try {
-                    int used = new AofReplay(keyspace.values(), (db, key, value, expiry) -> {}, command -> {})
+                    int used = new AofReplay(
+                                    keyspace.values(), (db, key, value, expiry) -> {}, NO_FUNCTIONS, command -> {})
                             .replay(new AofPart("file", input));
                     assertThat(used).isBetween(0, input.length);
                     whole[0]++;

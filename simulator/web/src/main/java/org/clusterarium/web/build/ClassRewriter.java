@@ -49,6 +49,7 @@ final class ClassRewriter {
         types.put("java/lang/reflect/ParameterizedType", STAND_INS + "ParameterizedType");
         types.put("java/lang/reflect/Type", "java/lang/Object");
         types.put("java/lang/Module", "java/lang/Object");
+        types.put("org/clusterarium/embeddednode/lua/LuaEngine", STAND_INS + "LuaEngine");
         return types;
     }
 

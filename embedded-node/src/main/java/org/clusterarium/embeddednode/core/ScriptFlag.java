@@ -1,0 +1,30 @@
+package org.clusterarium.embeddednode.core;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What a script declares in its shebang, or a function when it is registered (scripts_flags_def, script.c). */
+public enum ScriptFlag {
+    NO_WRITES,
+    ALLOW_OOM,
+    ALLOW_STALE,
+    NO_CLUSTER,
+    ALLOW_CROSS_SLOT_KEYS;
+
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    /** As scripts write it, e.g. {@code no-writes}. */
+    public String word() {
+        return word;
+    }
+
+    /** Null for an unknown word. */
+    public static @Nullable ScriptFlag of(String word) {
+        for (ScriptFlag flag : values()) {
+            if (flag.word.equals(word)) {
+                return flag;
+            }
+        }
+        return null;
+    }
+}

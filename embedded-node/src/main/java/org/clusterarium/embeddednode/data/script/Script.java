@@ -1,0 +1,29 @@
+package org.clusterarium.embeddednode.data.script;
+
+import java.util.Set;
+import org.clusterarium.embeddednode.core.ScriptEngine;
+import org.clusterarium.embeddednode.core.ScriptFlag;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A script of EVAL or a function.
+ *
+ * @param name the digest of a script, the name of a function
+ * @param flags null for a script without shebang, for which the rules from before Redis 7.0 hold
+ */
+public record Script(String name, Kind kind, @Nullable Set<ScriptFlag> flags, ScriptEngine.Program program) {
+    /** Named as the command that kills it. */
+    public enum Kind {
+        SCRIPT,
+        FUNCTION;
+
+        /** What other clients are told while one is slow. */
+        public String busy() {
+            return "BUSY Redis is busy running a script. You can only call " + name() + " KILL or SHUTDOWN NOSAVE.";
+        }
+    }
+
+    public boolean has(ScriptFlag flag) {
+        return flags != null && flags.contains(flag);
+    }
+}

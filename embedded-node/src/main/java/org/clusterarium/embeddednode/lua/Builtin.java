@@ -1,0 +1,25 @@
+package org.clusterarium.embeddednode.lua;
+
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
+
+/** A function that is written in Java. Scripts reach nothing else of Java. */
+final class Builtin extends Numbered {
+    @FunctionalInterface
+    interface Body {
+        Varargs call(Args args);
+    }
+
+    final String name;
+    final Body body;
+
+    /** What the body keeps alive, for the limit of memory. */
+    final LuaValue[] held;
+
+    Builtin(String name, Body body, LuaValue... held) {
+        super(name.hashCode(), TFUNCTION);
+        this.name = name;
+        this.body = body;
+        this.held = held;
+    }
+}

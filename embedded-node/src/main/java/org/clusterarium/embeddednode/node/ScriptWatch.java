@@ -1,0 +1,52 @@
+package org.clusterarium.embeddednode.node;
+
+import org.clusterarium.embeddednode.core.LogLevel;
+import org.clusterarium.embeddednode.core.ScriptException;
+import org.clusterarium.embeddednode.core.ScriptHost;
+import org.clusterarium.embeddednode.core.ScriptServer;
+
+/** Ends code that runs while the process ends, or longer than virtual time allows. */
+abstract class ScriptWatch implements ScriptServer.Supervisor {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    final Kernel kernel;
+    final ScriptHost host;
+    private final long beganNanos;
+    private long steps;
+
+    ScriptWatch(Kernel kernel, ScriptHost host) {
+        this.kernel = kernel;
+        this.host = host;
+        this.beganNanos = kernel.host().nanoTime();
+    }
+
+    /**
+     * The code is still running after that time.
+     *
+     * @throws ScriptException to end it
+     */
+    abstract void running(long millis);
+
+    long elapsedMillis() {
+        return (kernel.host().nanoTime() - beganNanos) / NANOS_PER_MILLI;
+    }
+
+    @Override
+    public void check() {
+        steps += STEPS;
+        if (host.isEnding()) {
+            throw new ScriptException("ERR The server is shutting down.");
+        } else if (steps > host.mostSteps()) {
+            throw new ScriptException(
+                    "ERR Script ran for more than " + host.mostSteps() + " steps in a simulation and was ended.");
+        }
+        running(elapsedMillis());
+    }
+
+    @Override
+    public void log(LogLevel level, String text) {
+        if (level.isWanted(kernel.config())) {
+            kernel.log(level, text);
+        }
+    }
+}
