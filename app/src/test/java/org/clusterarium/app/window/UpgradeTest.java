@@ -209,6 +209,7 @@ class UpgradeTest {
         UnaryOperator<String> right = question -> restart(question, NEW);
         Operator operator = maintain(new ArrayDeque<>(List.of(right, right)), "--to-version", "8.0");
         assertThat(operator.questions()).hasSize(2);
+        assertThat(commands.out()).as("the plan itself upgrades them").doesNotContain("may be unable to copy");
         assertThat(operator.questions().get(1))
                 .as("the old master comes last")
                 .contains(servers.get(0).address().hostAndPort());
@@ -216,6 +217,30 @@ class UpgradeTest {
         assertThat(maintain(new ArrayDeque<>(), "--to-version", "8.0").questions())
                 .as("nothing is left to do")
                 .isEmpty();
+        awaitKeys();
+    }
+
+    /** Its master does not list the server any more. */
+    @Test
+    void anUpgradeGoesOnAfterTheProgramWasEndedWhileAServerWasRestarted() {
+        String seed = servers.get(0).address().hostAndPort();
+        Operator first = new Operator(commands::err, question -> {
+            restart(question, OLD);
+            return Operator.LEAVES;
+        });
+        commands.execute(first, "cluster", "maintenance", "--node-by-node", "--to-version", "8.0", "--yes", seed);
+        Eventually.isTrue(
+                "the master misses it",
+                () -> send(servers.get(0), "INFO").text().orElse("").contains("connected_slaves:1"));
+
+        UnaryOperator<String> right = question -> restart(question, NEW);
+        Deque<UnaryOperator<String>> work = new ArrayDeque<>(List.of(question -> "", right, right, right));
+        Operator second = new Operator(commands::err, question -> work.remove().apply(question));
+        assertThat(commands.execute(second, "cluster", "resume", seed))
+                .as(commands.said())
+                .isZero();
+        assertThat(second.questions().get(1)).as("it is still compared").contains("runs redis 7.0", "expected 8.0");
+        assertThat(servers).allMatch(server -> info(server).version().startsWith("redis 8.0"));
         awaitKeys();
     }
 

@@ -17,6 +17,13 @@ record Ceiling(String what, int most) {
     /** SCAN looks at so many buckets before it answers (db.c, scanGenericCommand); 0 samples are all elements (object.c, memoryCommand). */
     private static final Map<String, Option> OPTIONS = Map.of(
             "SCAN", new Option("COUNT", 2, 0),
+            "HSCAN", new Option("COUNT", 3, 0),
+            "SSCAN", new Option("COUNT", 3, 0),
+            "ZSCAN", new Option("COUNT", 3, 0),
+            // a negative count repeats elements, so that even a small key gives any number of them
+            "HRANDFIELD", new Option("", 1, -OBSERVE),
+            "SRANDMEMBER", new Option("", 1, -OBSERVE),
+            "ZRANDMEMBER", new Option("", 1, -OBSERVE),
             "MEMORY USAGE", new Option("SAMPLES", 3, 1),
             "CLUSTER GETKEYSINSLOT", new Option("", 2, 0),
             // -1 are all entries
@@ -41,12 +48,22 @@ record Ceiling(String what, int most) {
         if (option == null) {
             return Optional.empty();
         }
-        for (int i = option.first(); i + 1 < command.size(); i += 2) {
+        for (int i = option.first();
+                i + 1 < command.size();
+                i += isFlag(command.text(i)) && !option.word().isEmpty() ? 1 : 2) {
             boolean isMeant = option.word().isEmpty() || command.text(i).equalsIgnoreCase(option.word());
-            if (isMeant && (command.number(i + 1) < option.least() || command.number(i + 1) > most)) {
+            int number = command.text(i + 1).matches("-?[0-9]{1,9}")
+                    ? Integer.parseInt(command.text(i + 1))
+                    : Integer.MAX_VALUE;
+            if (isMeant && (number < option.least() || number > most)) {
                 return Optional.of(new Ceiling(option.word().isEmpty() ? "the count" : option.word(), most));
             }
         }
         return Optional.empty();
+    }
+
+    /** Options of the scans that have no value. */
+    private static boolean isFlag(String word) {
+        return word.equalsIgnoreCase("NOVALUES") || word.equalsIgnoreCase("NOSCORES");
     }
 }

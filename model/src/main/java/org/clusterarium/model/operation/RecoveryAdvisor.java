@@ -121,7 +121,7 @@ public final class RecoveryAdvisor {
 
     /** The advice in order: a step may need what those before it will have done, or find another cluster than it was planned for. */
     private List<StepAdvice> revised() {
-        ClusterTopology then = now;
+        ClusterTopology then = withServersHandedOver();
         StepRevision.Reviser reviser = new StepRevision.Reviser(operation.plan(), known(), now);
         List<StepAdvice> revised = new ArrayList<>();
         for (StepAdvice one : advice) {
@@ -134,6 +134,25 @@ public final class RecoveryAdvisor {
             }
         }
         return revised;
+    }
+
+    /** Outside a cluster a master forgets a server that is stopped, or has started as a master. The steps after its hand-over bring it back. */
+    private ClusterTopology withServersHandedOver() {
+        if (now.has(Capability.BUS)) {
+            return now;
+        }
+        List<NodeId> last = List.of();
+        for (OperationStep step : operation.steps()) {
+            if (step.step() instanceof PlanStep.HandOver work && !isYetToCome(step)) {
+                last = work.nodes();
+            }
+        }
+        List<ClusterNode> nodes = new ArrayList<>(now.nodes());
+        last.stream()
+                .filter(node -> now.node(node).isEmpty())
+                .flatMap(node -> operation.before().node(node).stream())
+                .forEach(node -> nodes.add(node.asMaster(SlotSet.EMPTY)));
+        return now.with(nodes);
     }
 
     private void adviseMove(OperationStep step, SlotMove move) {

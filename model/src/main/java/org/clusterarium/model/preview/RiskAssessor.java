@@ -278,7 +278,12 @@ final class RiskAssessor {
         String own = picture.factsOf(node).version();
         String ofMaster = picture.factsOf(master).version();
         Risk risk = new Risk.CannotFollow(node, ReportedVersion.words(own), master, ReportedVersion.words(ofMaster));
-        if (!RdbVersions.canCopy(own, ofMaster) && !risks.contains(risk)) {
+        boolean isUpgraded = plan.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.VerifyRestart verify
+                        && verify.nodes().contains(node)
+                        && !verify.version().isEmpty()
+                        && ReportedVersion.is(ofMaster, verify.version()));
+        if (!RdbVersions.canCopy(own, ofMaster) && !isUpgraded && !risks.contains(risk)) {
             risks.add(risk);
         }
     }

@@ -96,6 +96,24 @@ class CommandPolicyTest {
                 .hasMessageContaining("may be at most 1000 in mode OBSERVE");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "HSCAN k 0 NOVALUES COUNT %s",
+        "SSCAN COUNT 0 COUNT %s",
+        "ZSCAN k 0 COUNT %s",
+        "SRANDMEMBER k -%s",
+        "HRANDFIELD k -%s WITHVALUES",
+        "ZRANDMEMBER k %s"
+    })
+    void countsOfElementsHaveACeilingToo(String line) {
+        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_000))))
+                .isEmpty();
+        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_001))))
+                .isPresent();
+        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(Long.MAX_VALUE))))
+                .isPresent();
+    }
+
     private static int highest(ConnectionMode mode, String line) {
         return IntStream.of(1_000, 1_001, 10_000, 10_001, 100_000)
                 .filter(number -> CommandPolicy.permits(mode, command(line.formatted(number))))

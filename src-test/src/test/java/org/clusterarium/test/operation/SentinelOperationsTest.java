@@ -15,6 +15,8 @@ import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.test.server.WatchedGroup;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -69,6 +71,47 @@ class SentinelOperationsTest {
             assertThat(group.sentinel(2, "INFO", "sentinel")).contains("slaves=2,sentinels=2");
             succeed(program.run("sentinel", "remove", first, WatchedGroup.NAME, "--yes"));
             assertThat(group.sentinel(1, "INFO", "sentinel")).contains("sentinel_masters:0");
+        }
+    }
+
+    /** These are the rights that the documentation of Valkey recommends. */
+    @Test
+    @Tag("nightly")
+    void sentinelsThatMayNotCoordinateFailOverThePlainWay(@TempDir Path folder) {
+        Tools.needThat(
+                System.getProperty("os.name").startsWith("Linux"), "only Linux has all addresses of 127.0.0.0/8");
+        try (WatchedGroup group = new WatchedGroup(Kind.VALKEY_9, folder);
+                WarmProgram program = new WarmProgram(new Program(folder))) {
+            String rights =
+                    "ACL SETUSER watcher on >secret allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info"
+                            + " +client|setname +client|kill +script|kill";
+            for (int host = 1; host <= 3; host++) {
+                assertThat(group.server(host, rights.split(" "))).isEqualTo("OK");
+            }
+            group.sentinels("SENTINEL", "SET", WatchedGroup.NAME, "auth-user", "watcher", "auth-pass", "secret");
+            Await.until(
+                    "the Sentinels have logged in",
+                    60,
+                    () -> group.server(1, "CLIENT", "LIST", "TYPE", "pubsub").split("user=watcher").length > 3);
+
+            succeed(program.run("sentinel", "failover", group.sentinelAddress(1), "--yes"));
+            assertThat(master(group)).isNotEqualTo(WatchedGroup.address(1));
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void theHostOfAReplicaIsMaintainedWhileSentinelsWatch(@TempDir Path folder) {
+        Tools.needThat(
+                System.getProperty("os.name").startsWith("Linux"), "only Linux has all addresses of 127.0.0.0/8");
+        try (WatchedGroup group = new WatchedGroup(Kind.REDIS_SERVER, folder);
+                WarmProgram program = new WarmProgram(new Program(folder), question -> {
+                    WatchedGroup.kill(group.process(1));
+                    group.startServer(2, group.port(), "");
+                })) {
+            succeed(program.run(
+                    "cluster", "maintenance", group.sentinelAddress(1), "--host", WatchedGroup.address(2), "--yes"));
+            assertThat(group.server(2, "INFO", "replication")).contains("master_link_status:up");
         }
     }
 

@@ -171,7 +171,13 @@ public final class StepFactory {
     private ClusterTopology unmoved(List<NodeView> views) {
         ClusterTopology now = MergedView.of(views);
         boolean isOpen = now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());
-        if (isOpen || !shares(now).equals(shares(before))) {
+        // a slot that left and came back has given its master a new epoch
+        boolean hasReturned = before.masters().stream()
+                .filter(master -> !master.slots().isEmpty())
+                .anyMatch(master -> now.node(master.id())
+                        .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
+                        .isPresent());
+        if (isOpen || hasReturned || !shares(now).equals(shares(before))) {
             throw new RefusedException(PlanObstacle.BACKUP_TORN);
         }
         return now;
