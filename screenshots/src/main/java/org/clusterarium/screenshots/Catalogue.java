@@ -1,5 +1,6 @@
 package org.clusterarium.screenshots;
 
+import org.clusterarium.screenshots.scene.HistoryScene;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ public final class Catalogue {
                         twoLooks("chaos-panel", Scenes.CHAOS),
                         twoLooks("timeline", Scenes.TIMELINE),
                         twoLooks("charts", Scenes.CHARTS),
+                        twoLooks("history", new HistoryScene()),
                         twoLooks("connect", Scenes.CONNECT),
                         twoLooks("staged-plan", OperationScenes.STAGED),
                         twoLooks("running-reshard", OperationScenes.RUNNING),

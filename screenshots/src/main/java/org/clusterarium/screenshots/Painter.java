@@ -117,8 +117,9 @@ final class Painter implements AutoCloseable {
         int equal = 1;
         for (int pulse = 0; pulse < MOST_PULSES && equal < STILL; pulse++) {
             awaitPlanning();
+            boolean isReady = onFx(() -> picture.scene().isReady(view.viewModel()));
             WritableImage next = nextPulse();
-            equal = Arrays.equals(pixels(last), pixels(next)) ? equal + 1 : 1;
+            equal = isReady && Arrays.equals(pixels(last), pixels(next)) ? equal + 1 : 1;
             last = next;
         }
         if (equal < STILL) {

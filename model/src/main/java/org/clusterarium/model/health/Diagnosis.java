@@ -36,6 +36,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param troubles of nodes that did not answer, or not all
  * @param isWatched whether Sentinels watch the masters
  * @param unsettled areas that the operation under way changes for a while: there is no verdict on them
+ * @param hasOwnViews false if one picture stands for the views of all nodes: then it is unknown whether they agreed
  */
 public record Diagnosis(
         long timeMicros,
@@ -45,7 +46,8 @@ public record Diagnosis(
         Optional<Examination.Repair> repair,
         List<Trouble> troubles,
         boolean isWatched,
-        Set<Area> unsettled) {
+        Set<Area> unsettled,
+        boolean hasOwnViews) {
     public Diagnosis {
         findings = findings.stream()
                 .distinct()
@@ -83,7 +85,7 @@ public record Diagnosis(
                 isWatched,
                 explained.getOrDefault(true, List.of()).stream()
                         .map(Finding::area)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()), hasOwnViews);
     }
 
     /** Whether the look was close enough to see this area. */
@@ -100,7 +102,8 @@ public record Diagnosis(
                         && known.configuration().values().stream().noneMatch(Map::isEmpty);
             case SERVICE, REPLICATION -> !known.facts().isEmpty();
             case SENTINELS -> isWatched;
-            case SLOTS, VIEWS, MEMBERS, PLACEMENT -> true;
+            case VIEWS -> hasOwnViews;
+            case SLOTS, MEMBERS, PLACEMENT -> true;
         };
     }
 

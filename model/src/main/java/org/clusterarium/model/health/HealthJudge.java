@@ -1,5 +1,6 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.topology.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,9 +88,10 @@ public final class HealthJudge {
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> closer =
                 last.map(one -> one.found().survey().observation());
+        boolean isOnePicture = deployment.kind() == DeploymentKind.RECORDING && now.views().isEmpty() && now.topology().has(Capability.BUS);
         Optional<ClusterObservation> observation = valid.isPresent()
                 ? closer.map(one -> SnapshotObservation.refreshed(one, now))
-                : deployment.kind() == DeploymentKind.RECORDING
+                : isOnePicture
                         ? SnapshotObservation.ofRecorded(now)
                         : SnapshotObservation.of(now, closer);
         Optional<RemoteConnection> remote = deployment.remote().filter(one -> isPresent);
@@ -103,6 +105,8 @@ public final class HealthJudge {
                 && findings.stream()
                         .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
                                 && lost.owner().equals(down.node())));
+        // one picture does not tell who reported a failure
+        findings.replaceAll(finding -> isOnePicture && finding instanceof Finding.NodeFailed down ? new Finding.NodeFailed(down.node(), List.of()) : finding);
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
         if (deployment.present().remote().isPresent()) {
             observation.ifPresent(known -> findings.addAll(Prudence.check(known)));
@@ -118,7 +122,7 @@ public final class HealthJudge {
                 valid.flatMap(one -> one.found().repair()),
                 valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
                 !now.sentinels().isEmpty(),
-                Set.of());
+                Set.of(), !isOnePicture);
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */

@@ -22,7 +22,11 @@ import org.clusterarium.model.topology.ShardNumbering;
  */
 public record Chart(Period period, Metric metric, List<Line> lines) {
     /** More points than this do not show more. */
-    private static final int COLUMNS = 720;
+    private static final int MOST_COLUMNS = 720;
+    /** Of all lines together: more take too long to draw. Each line keeps some all the same. */
+    private static final int MOST_POINTS = 12_000;
+
+    private static final int LEAST_COLUMNS = 120;
 
     /**
      * @param address empty for a server that came and left within the period
@@ -68,12 +72,18 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
                     node.map(ClusterNode::address),
                     shards.of(id),
                     node.filter(ClusterNode::isMaster).isPresent(),
-                    Series.of(server.getValue(), Math.max(1, period.spanMicros() / COLUMNS))));
+                    Series.of(server.getValue(), columnMicros(period, points.size()))));
         }
         lines.sort(Comparator.<Line>comparingLong(line -> Integer.toUnsignedLong(line.shard()))
                 .thenComparing(line -> !line.isMaster())
                 .thenComparing(Line::name));
         return new Chart(period, metric, lines);
+    }
+
+    /** Columns of half a day would turn day and night into a zigzag, so long ones are whole days. */
+    private static long columnMicros(Period period, int lines) {
+        long micros = Math.max(1, period.spanMicros() / Math.clamp(MOST_POINTS / lines, LEAST_COLUMNS, MOST_COLUMNS));
+        return micros < Period.DAY / 4 ? micros : Math.ceilDiv(micros, Period.DAY) * Period.DAY;
     }
 
     /** The same with some of the lines. */

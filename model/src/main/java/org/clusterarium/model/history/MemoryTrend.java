@@ -25,6 +25,8 @@ final class MemoryTrend {
     private final List<Double> slopes = new ArrayList<>();
 
     private final long latestPeak;
+    /** How far memory is now below the lowest figure of the day before: keys were deleted, or slots moved away. */
+    private final long drop;
 
     MemoryTrend(MemoryForecast.Master master, long nowMicros) {
         this.master = master;
@@ -40,6 +42,8 @@ final class MemoryTrend {
             }
         });
         latestPeak = peak(days.getOrDefault(0L, List.of()));
+        long trough = days.getOrDefault(1L, List.of()).stream().mapToLong(Point::average).min().orElse(0);
+        drop = latestPeak == 0 ? 0 : Math.max(0, trough - master.memory().getLast().average());
         peaks.forEach((later, high) -> peaks.tailMap(later, false)
                 .forEach((earlier, low) -> slopes.add((double) (high - low) / (earlier - later))));
         Collections.sort(slopes);
@@ -83,7 +87,7 @@ final class MemoryTrend {
 
     /** The peak of today, also if today was recorded only in part. */
     private double level() {
-        return Math.max(latestPeak, peaks.firstEntry().getValue() + peaks.firstKey() * slope(0.5));
+        return Math.max(latestPeak, peaks.firstEntry().getValue() + peaks.firstKey() * slope(0.5)) - drop;
     }
 
     private double slope(double quantile) {

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param stretches in order of time; between two of them nothing was recorded
  */
 public record Series(List<Stretch> stretches) {
-    /** One or two minutes may be missing because a server answered late. */
-    private static final long MOST_BETWEEN_MINUTES = 3 * Period.MINUTE;
+    /** One minute may be missing because a server answered late. */
+    private static final long MOST_BETWEEN_MINUTES = 2 * Period.MINUTE;
 
     /**
      * Points without a gap between them.

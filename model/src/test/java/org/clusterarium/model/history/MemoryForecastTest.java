@@ -62,6 +62,13 @@ class MemoryForecastTest {
     }
 
     @Test
+    void memoryThatWasFreedAnHourAgoCounts() {
+        MemoryForecast.Filling filling = (MemoryForecast.Filling) of(master(ONE, 14, 1_000, day -> (day < -0.05 ? 950 : 450) + 10 * day));
+
+        assertThat(filling.left().likely()).isCloseTo(55, within(3.0));
+    }
+
+    @Test
     void unevenGrowthGivesARange() {
         MemoryForecast.DaysLeft left =
                 ((MemoryForecast.Filling) of(master(ONE, 14, 1_000, day -> 700 + 10 * day + 8 * Math.sin(day)))).left();

@@ -25,4 +25,9 @@ public interface Scene {
 
     /** Once it is shown, on its thread: what was opened and typed. */
     default void act(WindowView view, Deployment shown) {}
+
+    /** Whether the window has all that it reads in the background. On its thread. */
+    default boolean isReady(WindowViewModel window) {
+        return true;
+    }
 }

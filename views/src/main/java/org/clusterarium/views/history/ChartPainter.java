@@ -181,7 +181,7 @@ final class ChartPainter {
     private void mark(GraphicsContext graphics, Incident incident) {
         Token colour = Axes.colour(incident);
         double from = x(incident.startMicros());
-        graphics.setFill(palette.color(colour, 0.16));
+        graphics.setFill(palette.color(Axes.bandColour(incident), 0.13));
         graphics.fillRect(
                 from, top, Math.max(LEAST_MARK, x(incident.endMicros().orElse(review.nowMicros())) - from), height);
         graphics.setFill(palette.color(colour));

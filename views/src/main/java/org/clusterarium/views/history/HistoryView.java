@@ -127,9 +127,7 @@ public final class HistoryView extends StackPane {
         head.getStyleClass().add("history-periods");
         VBox.setVgrow(chart, Priority.ALWAYS);
         VBox left = new VBox(head, chart);
-        left.getStyleClass().add("panel");
-        left.setMinWidth(0);
-        left.setPrefWidth(400);
+        left.getStyleClass().addAll("panel", "history-figures");
         HBox.setHgrow(left, Priority.ALWAYS);
         Panel list = new Panel(words.text("incidents"), incidents);
         VBox.setVgrow(list, Priority.ALWAYS);

@@ -104,7 +104,8 @@ public final class HistoryViewModel {
         return review.getReadOnlyProperty();
     }
 
-    ReadOnlyObjectProperty<Optional<MemoryForecast>> forecast() {
+    /** Empty until it was read, after the first review. */
+    public ReadOnlyObjectProperty<Optional<MemoryForecast>> forecast() {
         return forecast.getReadOnlyProperty();
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.views.history;
 
+import java.util.Comparator;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -28,6 +29,7 @@ public final class HistoryWords {
     /** A shorter gap in the figures is not worth a sentence. */
     private static final double MOSTLY = 0.97;
 
+    private static final double SOON_DAYS = 1.5;
     private static final int MOST_SENTENCES = 12;
 
     private final Messages texts;
@@ -74,11 +76,15 @@ public final class HistoryWords {
     /** Whether incidents are over, and how much of the period is unknown. */
     public String detail(Review review) {
         List<String> sentences = new ArrayList<>();
-        review.incidents().stream()
-                .findFirst()
-                .ifPresent(newest -> sentences.add(text(
-                        (review.incidents().size() == 1 ? "detail.one." : "detail.last.") + outcome(newest),
-                        moment(newest.endMicros().orElse(0), review))));
+        long lasting = review.incidents().stream().filter(one -> one.endMicros().isEmpty()).count();
+        String which = review.incidents().size() == 1 ? "detail.one." : "detail.last.";
+        if (lasting > 0) {
+            sentences.add(text(which + "lasts", lasting));
+        } else {
+            review.incidents().stream()
+                    .max(Comparator.comparingLong(one -> one.endMicros().orElseThrow()))
+                    .ifPresent(last -> sentences.add(text(which + outcome(last), moment(last.endMicros().orElseThrow(), review))));
+        }
         if (review.chart().lines().isEmpty() && review.incidents().isEmpty()) {
             sentences.add(text("detail.nothing"));
         } else if (!review.chart().lines().isEmpty() && hasGaps(review)) {
@@ -210,10 +216,10 @@ public final class HistoryWords {
                 .ifPresent(more -> why.add(
                         more.likely() > horizon
                                 ? text("forecast.another.far", horizon)
-                                : text("forecast.another", Math.round(more.likely()))));
+                                : text(more.likely() < SOON_DAYS ? "forecast.another.soon" : "forecast.another", Math.round(more.likely()))));
         String day = format("day", nowMicros + Math.round(left.likely() * Period.DAY));
         return List.of(
-                left.likely() < 1.5
+                left.likely() < SOON_DAYS
                         ? text("forecast.soon", name)
                         : text("forecast.filling", name, Math.round(left.likely()), day),
                 String.join(text("space"), why));

@@ -51,7 +51,7 @@ final class SvgChart {
         double from = x(chart.period().part(incident.startMicros()));
         double to =
                 x(chart.period().part(incident.endMicros().orElse(chart.period().toMicros())));
-        box(from, TOP, to - from, BOTTOM - TOP, Axes.colour(incident), 0.16);
+        box(from, TOP, to - from, BOTTOM - TOP, Axes.bandColour(incident), 0.13);
         box(from, TOP, 1.5, BOTTOM - TOP, Axes.colour(incident), 1);
     }
 

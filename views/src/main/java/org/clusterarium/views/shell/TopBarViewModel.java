@@ -67,7 +67,7 @@ public final class TopBarViewModel {
 
     private Pills current() {
         Optional<Deployment> deployment = moment.deployment().get();
-        Optional<RemoteConnection> remote = deployment.flatMap(Deployment::remote);
+        Optional<RemoteConnection> remote = deployment.map(Deployment::present).flatMap(Deployment::remote);
         return new Pills(
                 momentKind(),
                 deployment
