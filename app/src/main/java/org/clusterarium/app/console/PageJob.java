@@ -31,8 +31,7 @@ public final class PageJob {
     public int save(Scenario scenario, PageRequest request) {
         List<String> real = InventedNames.of(scenario).realNames();
         if (!real.isEmpty() && request.names() == PageRequest.Names.ASK) {
-            return console.failed("The page would contain the names of real hosts: " + String.join(", ", real)
-                    + ". Add --replace-names to replace them, or --keep-names to save them.");
+            return console.failed(undecided("page", real));
         }
         Scenario shown = request.names() == PageRequest.Names.REPLACE
                 ? InventedNames.of(scenario).in(scenario)
@@ -90,5 +89,10 @@ public final class PageJob {
                 () -> new ObjectMapper().createObjectNode().put("file", file.toString()),
                 () -> console.out().println("Saved as " + file + ". Open it in a browser."));
         return 0;
+    }
+
+    /** Why a file with these names is not saved yet. */
+    static String undecided(String file, List<String> real) {
+        return "The " + file + " would contain the names of real hosts: " + String.join(", ", real) + ". Add --replace-names to replace them, or --keep-names to save them.";
     }
 }

@@ -99,22 +99,8 @@ final class SimCommand {
         @ArgGroup
         private final NameChoice names = new NameChoice();
 
-        /** One of them is needed if the copied deployment has hosts with real names. */
-        private static final class NameChoice {
-            @Option(
-                    names = "--replace-names",
-                    description = "Call the hosts host01, host02 … and give them other addresses.")
-            private boolean replaces;
-
-            @Option(names = "--keep-names", description = "Save the real names and addresses of the hosts in the file.")
-            private boolean keeps;
-        }
-
         PageRequest request() {
-            PageRequest.Names decided = names.replaces
-                    ? PageRequest.Names.REPLACE
-                    : names.keeps ? PageRequest.Names.KEEP : PageRequest.Names.ASK;
-            return new PageRequest(file, isJavaScript, decided);
+            return new PageRequest(file, isJavaScript, names.decided());
         }
     }
 }

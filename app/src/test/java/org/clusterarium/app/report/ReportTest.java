@@ -1,5 +1,11 @@
 package org.clusterarium.app.report;
 
+import org.clusterarium.app.page.InventedNames;
+import org.clusterarium.model.text.Records;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.ScenarioText;
+import org.clusterarium.simulator.virtual.VirtualLab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -191,6 +197,25 @@ class ReportTest {
                     .contains("Master 198.18.0.2:7000 failed.", "of host01 at host04")
                     .doesNotContain("billing", "10.3.4.", "10.9.9.9", "payments");
         }
+    }
+
+    @Test
+    void aFailoverBySentinelsIsRepeatedWithInventedNames() throws IOException {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("sessions", LabOptions.SENTINELS, 1));
+        DeploymentSnapshot watched = Records.withFirst(lab.latest(), START);
+        ClusterNode master = watched.topology().masters().getFirst();
+        Incident failure = new Incident(
+                KILL, OptionalLong.empty(), HealthState.OUTAGE, List.of(new IncidentFact.MasterFailed(KILL, master.id())), Map.of(master.id(), master.address()));
+        store.put("payments", watched);
+        store.put("payments", failure);
+        assertThat(text(report().withInventedNames(), ReportFormat.MARKDOWN)).contains("Master 198.18.0.1:").doesNotContain(master.address().host());
+
+        IncidentScenario real = new IncidentScenario(failure, watched, Map.of());
+        Scenario scenario = InventedNames.of(real).in(real).scenario();
+        assertThat(ScenarioText.write(scenario)).doesNotContain(List.copyOf(watched.sentinels().masterNames()));
+
+        VirtualLab replay = VirtualLab.form(new VirtualLab.Options("replay", scenario.withWrites(10)));
+        assertThat(replay.runTowards(now -> now.happened(TraceEvent.Promoted.class), Period.MINUTE)).isTrue();
     }
 
     @Test
