@@ -1,9 +1,9 @@
 package org.clusterarium.screenshots;
 
-import org.clusterarium.screenshots.scene.HistoryScene;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.clusterarium.screenshots.scene.HistoryScene;
 import org.clusterarium.screenshots.scene.LearningScenes;
 import org.clusterarium.screenshots.scene.OperationScenes;
 import org.clusterarium.screenshots.scene.Scene;

@@ -1,6 +1,7 @@
 package org.clusterarium.app.console;
 
 import picocli.CommandLine.Option;
+
 /** One of these options is needed if a file would name real hosts. */
 final class NameChoice {
     @Option(names = "--replace-names", description = "Call the hosts host01, host02 … and give them other addresses.")

@@ -93,6 +93,7 @@ public final class PageJob {
 
     /** Why a file with these names is not saved yet. */
     static String undecided(String file, List<String> real) {
-        return "The " + file + " would contain the names of real hosts: " + String.join(", ", real) + ". Add --replace-names to replace them, or --keep-names to save them.";
+        return "The " + file + " would contain the names of real hosts: " + String.join(", ", real)
+                + ". Add --replace-names to replace them, or --keep-names to save them.";
     }
 }

@@ -12,6 +12,7 @@ import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.report.ReportFormat;
+
 /**
  * The report about an incident that shall be saved: Markdown if the name of the file says so, otherwise HTML.
  *
@@ -25,13 +26,18 @@ public record ReportRequest(Path file, PageRequest.Names names) {
     void save(History history, String deployment, Incident incident, long nowMicros) throws IOException {
         long end = Math.min(nowMicros, incident.endMicros().orElse(nowMicros) + AROUND_MICROS);
         Period period = new Period(incident.startMicros() - AROUND_MICROS, Math.max(end, incident.startMicros() + 1));
-        Report report = Report.gather(new Report.Subject(history, deployment, Optional.empty(), period, Optional.of(incident.startMicros())), nowMicros);
+        Report report = Report.gather(
+                new Report.Subject(history, deployment, Optional.empty(), period, Optional.of(incident.startMicros())),
+                nowMicros);
         List<String> real = report.realNames();
         if (names == PageRequest.Names.ASK && !real.isEmpty()) {
             throw new IOException(PageJob.undecided("report", real));
         }
         byte[] content = (names == PageRequest.Names.REPLACE ? report.withInventedNames() : report)
-                .write(FileKind.MARKDOWN.isNameOf(file) ? ReportFormat.MARKDOWN : ReportFormat.HTML, Locale.ENGLISH, ZoneId.systemDefault());
+                .write(
+                        FileKind.MARKDOWN.isNameOf(file) ? ReportFormat.MARKDOWN : ReportFormat.HTML,
+                        Locale.ENGLISH,
+                        ZoneId.systemDefault());
         try {
             AtomicFile.publish(file, content);
         } catch (IOException e) {

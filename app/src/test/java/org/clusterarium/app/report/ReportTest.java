@@ -1,11 +1,5 @@
 package org.clusterarium.app.report;
 
-import org.clusterarium.app.page.InventedNames;
-import org.clusterarium.model.text.Records;
-import org.clusterarium.model.trace.TraceEvent;
-import org.clusterarium.simulator.lab.LabOptions;
-import org.clusterarium.simulator.twin.ScenarioText;
-import org.clusterarium.simulator.virtual.VirtualLab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -36,6 +31,7 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.Records;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -45,9 +41,13 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.twin.Twin;
+import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.report.ReportFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,17 +205,25 @@ class ReportTest {
         DeploymentSnapshot watched = Records.withFirst(lab.latest(), START);
         ClusterNode master = watched.topology().masters().getFirst();
         Incident failure = new Incident(
-                KILL, OptionalLong.empty(), HealthState.OUTAGE, List.of(new IncidentFact.MasterFailed(KILL, master.id())), Map.of(master.id(), master.address()));
+                KILL,
+                OptionalLong.empty(),
+                HealthState.OUTAGE,
+                List.of(new IncidentFact.MasterFailed(KILL, master.id())),
+                Map.of(master.id(), master.address()));
         store.put("payments", watched);
         store.put("payments", failure);
-        assertThat(text(report().withInventedNames(), ReportFormat.MARKDOWN)).contains("Master 198.18.0.1:").doesNotContain(master.address().host());
+        assertThat(text(report().withInventedNames(), ReportFormat.MARKDOWN))
+                .contains("Master 198.18.0.1:")
+                .doesNotContain(master.address().host());
 
         IncidentScenario real = new IncidentScenario(failure, watched, Map.of());
         Scenario scenario = InventedNames.of(real).in(real).scenario();
-        assertThat(ScenarioText.write(scenario)).doesNotContain(List.copyOf(watched.sentinels().masterNames()));
+        assertThat(ScenarioText.write(scenario))
+                .doesNotContain(List.copyOf(watched.sentinels().masterNames()));
 
         VirtualLab replay = VirtualLab.form(new VirtualLab.Options("replay", scenario.withWrites(10)));
-        assertThat(replay.runTowards(now -> now.happened(TraceEvent.Promoted.class), Period.MINUTE)).isTrue();
+        assertThat(replay.runTowards(now -> now.happened(TraceEvent.Promoted.class), Period.MINUTE))
+                .isTrue();
     }
 
     @Test

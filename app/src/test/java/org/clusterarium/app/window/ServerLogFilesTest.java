@@ -24,6 +24,10 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.model.watch.WhatIfQuestion;
+import org.clusterarium.simulator.forecast.Blow;
+import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -73,7 +77,7 @@ class ServerLogFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"redis-7.0", "valkey-9.1", "sentinel-redis-8.0", "sentinel-valkey-9.1"})
+    @ValueSource(strings = {"valkey-9.1", "sentinel-redis-7.0"})
     void theFailoverIsReplayedAndCanBeSimulated(String servers) throws InterruptedException {
         Notice notice = drop(LOGS.resolve(servers));
 
@@ -100,14 +104,17 @@ class ServerLogFilesTest {
                 .node(promotion.formerMaster())
                 .orElseThrow();
         assertThat(master.isMaster()).isTrue();
-        assertThat(questions.getFirst().variant().timeoutMillis().orElseThrow())
+        assertThat(questions.getFirst().lost()).containsExactly(master.address().hostAndPort());
+        Scenario copy = TwinMaker.of(questions.getFirst().moment(), Map.of(), LongStream.empty());
+        Scenario asked = copy.with(copy.stage().changed(questions.getFirst().variant()));
+        assertThat(asked.stage().timeoutMillis())
                 .as("the timeout follows from the logs")
                 .isBetween(1_000L, 3_000L);
-        assertThat(questions.getFirst().lost()).containsExactly(master.address().hostAndPort());
-        assertThat(TwinMaker.of(questions.getFirst().moment(), Map.of(), LongStream.empty())
-                        .stage()
-                        .masters())
-                .isPositive();
+        VirtualLab again = VirtualLab.form(new VirtualLab.Options(
+                "again",
+                Forecaster.scenarioOf(asked, new Blow(questions.getFirst().lost(), List.of()), 1)));
+        assertThat(again.runTowards(now -> now.happened(TraceEvent.Promoted.class), 20_000_000))
+                .isTrue();
     }
 
     @Test

@@ -85,7 +85,8 @@ public record Diagnosis(
                 isWatched,
                 explained.getOrDefault(true, List.of()).stream()
                         .map(Finding::area)
-                        .collect(Collectors.toSet()), hasOwnViews);
+                        .collect(Collectors.toSet()),
+                hasOwnViews);
     }
 
     /** Whether the look was close enough to see this area. */

@@ -1,6 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.topology.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.watch.Deployment;
 
@@ -88,12 +88,12 @@ public final class HealthJudge {
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> closer =
                 last.map(one -> one.found().survey().observation());
-        boolean isOnePicture = deployment.kind() == DeploymentKind.RECORDING && now.views().isEmpty() && now.topology().has(Capability.BUS);
+        boolean isOnePicture = deployment.kind() == DeploymentKind.RECORDING
+                && now.views().isEmpty()
+                && now.topology().has(Capability.BUS);
         Optional<ClusterObservation> observation = valid.isPresent()
                 ? closer.map(one -> SnapshotObservation.refreshed(one, now))
-                : isOnePicture
-                        ? SnapshotObservation.ofRecorded(now)
-                        : SnapshotObservation.of(now, closer);
+                : isOnePicture ? SnapshotObservation.ofRecorded(now) : SnapshotObservation.of(now, closer);
         Optional<RemoteConnection> remote = deployment.remote().filter(one -> isPresent);
         List<Finding> findings = new ArrayList<>(RefusalCheck.with(
                 SnapshotCheck.check(now, observation),
@@ -106,7 +106,9 @@ public final class HealthJudge {
                         .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
                                 && lost.owner().equals(down.node())));
         // one picture does not tell who reported a failure
-        findings.replaceAll(finding -> isOnePicture && finding instanceof Finding.NodeFailed down ? new Finding.NodeFailed(down.node(), List.of()) : finding);
+        findings.replaceAll(finding -> isOnePicture && finding instanceof Finding.NodeFailed down
+                ? new Finding.NodeFailed(down.node(), List.of())
+                : finding);
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
         if (deployment.present().remote().isPresent()) {
             observation.ifPresent(known -> findings.addAll(Prudence.check(known)));
@@ -122,7 +124,8 @@ public final class HealthJudge {
                 valid.flatMap(one -> one.found().repair()),
                 valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
                 !now.sentinels().isEmpty(),
-                Set.of(), !isOnePicture);
+                Set.of(),
+                !isOnePicture);
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */

@@ -42,8 +42,13 @@ final class MemoryTrend {
             }
         });
         latestPeak = peak(days.getOrDefault(0L, List.of()));
-        long trough = days.getOrDefault(1L, List.of()).stream().mapToLong(Point::average).min().orElse(0);
-        drop = latestPeak == 0 ? 0 : Math.max(0, trough - master.memory().getLast().average());
+        long trough = days.getOrDefault(1L, List.of()).stream()
+                .mapToLong(Point::average)
+                .min()
+                .orElse(0);
+        drop = latestPeak == 0
+                ? 0
+                : Math.max(0, trough - master.memory().getLast().average());
         peaks.forEach((later, high) -> peaks.tailMap(later, false)
                 .forEach((earlier, low) -> slopes.add((double) (high - low) / (earlier - later))));
         Collections.sort(slopes);

@@ -63,7 +63,8 @@ class MemoryForecastTest {
 
     @Test
     void memoryThatWasFreedAnHourAgoCounts() {
-        MemoryForecast.Filling filling = (MemoryForecast.Filling) of(master(ONE, 14, 1_000, day -> (day < -0.05 ? 950 : 450) + 10 * day));
+        MemoryForecast.Filling filling =
+                (MemoryForecast.Filling) of(master(ONE, 14, 1_000, day -> (day < -0.05 ? 950 : 450) + 10 * day));
 
         assertThat(filling.left().likely()).isCloseTo(55, within(3.0));
     }

@@ -32,6 +32,7 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
+
 /** The page History after a simulated quarter of an hour, in which a master and then a replica died and came back. */
 public final class HistoryScene implements Scene {
     private static final long SECOND = 1_000_000;
@@ -40,7 +41,8 @@ public final class HistoryScene implements Scene {
 
     @Override
     public Deployment play(long seed, Locale language) {
-        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("shop", Scenario.of(LabOptions.DEFAULT, seed).withWrites(WRITES_PER_SECOND)));
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options(
+                "shop", Scenario.of(LabOptions.DEFAULT, seed).withWrites(WRITES_PER_SECOND)));
         Recorded recorded = new Recorded(lab);
         ClusterNode master = lab.latest().topology().masters().getFirst();
         NodeId replica = lab.latest().topology().nodes().stream()
@@ -63,7 +65,11 @@ public final class HistoryScene implements Scene {
 
     @Override
     public void act(WindowView view, Deployment shown) {
-        new Hands(view).run("show.history").press("#history-hour-span").press("#history-closer").press("#history-closer");
+        new Hands(view)
+                .run("show.history")
+                .press("#history-hour-span")
+                .press("#history-closer")
+                .press("#history-closer");
     }
 
     @Override
@@ -73,8 +79,13 @@ public final class HistoryScene implements Scene {
 
     /** The simulation as a connection, with what a recorder would have kept of it. */
     private static final class Recorded implements Deployment, History {
-        private static final Map<Metric, ToDoubleFunction<NodeStatus>> FIGURES =
-                Map.of(Metric.COMMANDS, NodeStatus::opsPerSecond, Metric.MEMORY, NodeStatus::usedMemoryBytes, Metric.KEYS, NodeStatus::keys);
+        private static final Map<Metric, ToDoubleFunction<NodeStatus>> FIGURES = Map.of(
+                Metric.COMMANDS,
+                NodeStatus::opsPerSecond,
+                Metric.MEMORY,
+                NodeStatus::usedMemoryBytes,
+                Metric.KEYS,
+                NodeStatus::keys);
 
         private final VirtualLab lab;
         private final HealthJudge judge = new HealthJudge();
@@ -87,7 +98,10 @@ public final class HistoryScene implements Scene {
 
         void note(DeploymentSnapshot now) {
             polls.put(now.timeMicros(), now);
-            tracker.note(now, HealthJudge.stand(judge.diagnose(now, lab, true, Map.of()), now, Optional.empty(), Allowance.NONE).health());
+            tracker.note(
+                    now,
+                    HealthJudge.stand(judge.diagnose(now, lab, true, Map.of()), now, Optional.empty(), Allowance.NONE)
+                            .health());
         }
 
         @Override
@@ -127,17 +141,24 @@ public final class HistoryScene implements Scene {
 
         @Override
         public Map<NodeId, List<Point>> points(String deployment, Metric metric, long from, long to) {
-            return lab.latest().nodes().keySet().stream().collect(Collectors.toMap(node -> node, node -> points(deployment, node, metric, from, to)));
+            return lab.latest().nodes().keySet().stream()
+                    .collect(Collectors.toMap(node -> node, node -> points(deployment, node, metric, from, to)));
         }
 
         @Override
         public List<Point> points(String deployment, NodeId node, Metric metric, long from, long to) {
             Map<Long, Double> minutes = polls.subMap(from, to).values().stream()
                     .flatMap(poll -> Stream.ofNullable(poll.nodes().get(node)))
-                    .filter(status -> status.reachable() && FIGURES.containsKey(metric) && !Double.isNaN(figure(metric, status)))
+                    .filter(status ->
+                            status.reachable() && FIGURES.containsKey(metric) && !Double.isNaN(figure(metric, status)))
                     .collect(Collectors.groupingBy(
-                            status -> status.asOfMicros() / Period.MINUTE * Period.MINUTE, TreeMap::new, Collectors.averagingDouble(status -> figure(metric, status))));
-            return minutes.entrySet().stream().map(minute -> new Point(minute.getKey(), Math.round(minute.getValue()), Math.round(minute.getValue()))).toList();
+                            status -> status.asOfMicros() / Period.MINUTE * Period.MINUTE,
+                            TreeMap::new,
+                            Collectors.averagingDouble(status -> figure(metric, status))));
+            return minutes.entrySet().stream()
+                    .map(minute ->
+                            new Point(minute.getKey(), Math.round(minute.getValue()), Math.round(minute.getValue())))
+                    .toList();
         }
 
         private static double figure(Metric metric, NodeStatus status) {
@@ -146,7 +167,9 @@ public final class HistoryScene implements Scene {
 
         @Override
         public List<Incident> incidents(String deployment, long from, long to) {
-            return tracker.incidents().reversed().stream().filter(one -> one.startMicros() < to && one.endMicros().orElse(to) >= from).toList();
+            return tracker.incidents().reversed().stream()
+                    .filter(one -> one.startMicros() < to && one.endMicros().orElse(to) >= from)
+                    .toList();
         }
 
         @Override

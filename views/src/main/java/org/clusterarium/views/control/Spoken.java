@@ -16,7 +16,10 @@ public final class Spoken {
      * text instead of the value.
      */
     public static void name(Node control, String name) {
-        new Label(name).setLabelFor(control);
+        Label label = new Label(name);
+        // it is never shown, so it has no skin that would tell its text
+        label.setAccessibleText(name);
+        label.setLabelFor(control);
     }
 
     /** The texts inside a node, for a cell or a check box whose content is a graphic. */

@@ -42,7 +42,9 @@ public final class Axes {
     /** That of all its time: an outage of seconds must not look like one of hours, because a replica was missing afterwards. */
     public static Token bandColour(Incident incident) {
         long refused = incident.refusalMicros().orElse(Long.MAX_VALUE);
-        return refused < (incident.endMicros().orElse(Long.MAX_VALUE) - incident.startMicros()) / 2 ? Token.WARN : colour(incident);
+        return refused < (incident.endMicros().orElse(Long.MAX_VALUE) - incident.startMicros()) / 2
+                ? Token.WARN
+                : colour(incident);
     }
 
     /** The end of the axis of values: a round figure that is at least the highest one. */

@@ -30,6 +30,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.metrics.MetricsView;
 import org.clusterarium.views.page.PageView;
 
@@ -117,10 +118,10 @@ public final class HistoryView extends StackPane {
 
     private HBox evidence() {
         metrics.setId("history-metric");
-        metrics.setAccessibleText(words.text("metric"));
+        Spoken.name(metrics, words.text("metric"));
         metrics.setVisibleRowCount(Metric.values().length + 1);
         servers.setId("history-servers");
-        servers.setAccessibleText(words.text("servers"));
+        Spoken.name(servers, words.text("servers"));
         Label hint = new Label(words.text("chart.hint"));
         hint.getStyleClass().addAll("muted", "small");
         FlowPane head = new FlowPane(metrics, servers, hint);

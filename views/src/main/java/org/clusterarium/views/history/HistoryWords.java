@@ -1,11 +1,11 @@
 package org.clusterarium.views.history;
 
-import java.util.Comparator;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,14 +76,17 @@ public final class HistoryWords {
     /** Whether incidents are over, and how much of the period is unknown. */
     public String detail(Review review) {
         List<String> sentences = new ArrayList<>();
-        long lasting = review.incidents().stream().filter(one -> one.endMicros().isEmpty()).count();
+        long lasting = review.incidents().stream()
+                .filter(one -> one.endMicros().isEmpty())
+                .count();
         String which = review.incidents().size() == 1 ? "detail.one." : "detail.last.";
         if (lasting > 0) {
             sentences.add(text(which + "lasts", lasting));
         } else {
             review.incidents().stream()
                     .max(Comparator.comparingLong(one -> one.endMicros().orElseThrow()))
-                    .ifPresent(last -> sentences.add(text(which + outcome(last), moment(last.endMicros().orElseThrow(), review))));
+                    .ifPresent(last -> sentences.add(
+                            text(which + outcome(last), moment(last.endMicros().orElseThrow(), review))));
         }
         if (review.chart().lines().isEmpty() && review.incidents().isEmpty()) {
             sentences.add(text("detail.nothing"));
@@ -216,7 +219,9 @@ public final class HistoryWords {
                 .ifPresent(more -> why.add(
                         more.likely() > horizon
                                 ? text("forecast.another.far", horizon)
-                                : text(more.likely() < SOON_DAYS ? "forecast.another.soon" : "forecast.another", Math.round(more.likely()))));
+                                : text(
+                                        more.likely() < SOON_DAYS ? "forecast.another.soon" : "forecast.another",
+                                        Math.round(more.likely()))));
         String day = format("day", nowMicros + Math.round(left.likely() * Period.DAY));
         return List.of(
                 left.likely() < SOON_DAYS

@@ -15,6 +15,7 @@ import javafx.scene.layout.VBox;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Pill;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -35,7 +36,7 @@ final class IncidentList extends ListView<Incident> {
         this.chosen = chosen;
         setId("history-incidents");
         getStyleClass().add("history-incidents");
-        setAccessibleText(words.text("incidents"));
+        Spoken.name(this, words.text("incidents"));
         setAccessibleHelp(words.text("incidents.help"));
         Label none = new Label(words.text("incidents.none"));
         none.getStyleClass().add("muted");

@@ -14,6 +14,7 @@ import javafx.scene.layout.HBox;
 import javafx.util.StringConverter;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Spoken;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -39,7 +40,7 @@ final class PeriodBar extends FlowPane {
         presets.getChildren().addAll(spans.values());
         day.setId("history-day");
         day.setPromptText(words.text("day"));
-        day.setAccessibleText(words.text("day"));
+        Spoken.name(day, words.text("day"));
         day.setConverter(new DayText());
         day.setDayCellFactory(picker -> new Day());
         day.valueProperty().subscribe((before, chosen) -> {

@@ -11,6 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.doctor.HealthMark;
@@ -51,7 +52,9 @@ final class FleetButton extends Button {
         setText(isPage ? messages.get("fleet.all") : "");
         Map<HealthState, Long> troubles = window.fleet()
                 .troubles(
-                        isPage ? Optional.empty() : window.moment().deployment().get());
+                        isPage
+                                ? Optional.empty()
+                                : window.moment().deployment().get().map(Deployment::present));
         List<Node> all = new ArrayList<>(List.of(new FontIcon("mdi2v-view-grid-outline")));
         StringBuilder text = new StringBuilder(messages.get("fleet.all"));
         if (!isPage) {

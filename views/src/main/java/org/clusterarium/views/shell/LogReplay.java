@@ -8,11 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.model.serverlog.LogGap;
+import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.LogReport;
+import org.clusterarium.model.serverlog.LoggedSentinels;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.words.LogGapWords;
 import org.clusterarium.views.words.Messages;
@@ -22,6 +27,7 @@ public final class LogReplay {
     private static final long LEAD_MICROS = 2_000_000;
     private static final long LEAST_SHOWN_MICROS = 30_000_000;
     private static final int MOST_COMPLAINTS = 2;
+    private static final int USUAL_DOWN_AFTER_MILLIS = 30_000;
 
     private final WindowViewModel window;
     private final LogReport report;
@@ -59,13 +65,26 @@ public final class LogReplay {
         window.tell(new Notice(
                 complaints.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
                 String.join("\n", sentences),
-                start.filter(micros -> canSimulate() && !failed(micros).isEmpty())
-                        .map(micros -> new Notice.Step(texts.get("logs.simulate"), () -> simulate(micros)))));
+                start.filter(micros -> window.simulations().get().isPresent()
+                                && !failed(micros).isEmpty())
+                        .flatMap(micros -> copied(micros)
+                                .map(copy ->
+                                        new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
     }
 
-    /** Without their slots, the masters of a cluster would have nothing to fail over. */
-    private boolean canSimulate() {
-        return window.simulations().get().isPresent() && !report.gaps().contains(new LogGap.NoSlots());
+    /** What a simulation can copy. Empty for a cluster without known slots, and for a master without known Sentinels: they would have no failover. */
+    private Optional<Deployment> copied(long startMicros) {
+        Timeline timeline = recording.timeline();
+        ClusterTopology topology = timeline.snapshotAt(startMicros - 1).topology();
+        if (topology.has(Capability.BUS)) {
+            return Optional.<Deployment>of(recording).filter(any -> topology.has(Capability.SLOTS));
+        }
+        String name =
+                Messages.of(WindowView.class, "Shell", window.language().get()).get("logs.before", recording.name());
+        return LoggedSentinels.before(
+                        timeline, startMicros, timeoutMillis(startMicros).orElse(USUAL_DOWN_AFTER_MILLIS))
+                .map(before -> new RecordedDeployment(
+                        new Recording(name, before.timeMicros(), startMicros, List.of(before), List.of(), List.of())));
     }
 
     private Set<NodeId> failed(long startMicros) {
@@ -87,8 +106,8 @@ public final class LogReplay {
     }
 
     /** Asks <i>What if</i> about the cluster as it was just before, and the servers that then failed. */
-    private void simulate(long startMicros) {
-        window.watch(recording);
+    private void simulate(Deployment copied, long startMicros) {
+        window.watch(copied);
         window.moment().seek(startMicros - 1);
         window.showTab("whatif");
         SimulatingViewModel.WhatIf whatIf =

@@ -69,6 +69,14 @@ final class StateColumn extends StackPane {
             overview.setVisible(!isAnyChosen);
         };
         updates = Subscription.combine(
+                // a recording is opened for its story
+                window.moment().deployment().subscribe(shown -> {
+                    if (window.moment().isRecording()) {
+                        story.toBack();
+                    } else {
+                        story.toFront();
+                    }
+                }),
                 events.report().subscribe(story::show),
                 details.node().subscribe(node -> choose.run()),
                 details.slot().subscribe(slot -> choose.run()));

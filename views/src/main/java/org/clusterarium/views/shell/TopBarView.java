@@ -327,7 +327,9 @@ final class TopBarView extends HBox {
 
     /** Its name, and what kind it is. */
     static String title(Deployment deployment, Messages messages) {
-        String kind = deployment.present().equals(deployment) ? deployment.kind().name().toLowerCase(Locale.ROOT) : "past";
+        String kind = deployment.present().equals(deployment)
+                ? deployment.kind().name().toLowerCase(Locale.ROOT)
+                : "past";
         return messages.get("kind." + kind, deployment.name());
     }
 }

@@ -68,7 +68,6 @@ final class WindowContent extends StackPane {
         ghost.follow(this);
         registry = new WindowActions(window, lab, messages).register(new Reach());
         registry.addAll(wizards::actions);
-        window.setOnShowTab(id -> deployment().selectTab(id));
         topBar = new TopBarView(window, messages, dialogs, this::run);
         topBar.offer(wizards);
         dialogs.setOnCreate(wizards::createWhenConnected);
@@ -139,6 +138,7 @@ final class WindowContent extends StackPane {
         if (known == null) {
             known = new DeploymentView(window, lab, messages.locale(), dialogs::toggleMode);
             known.offer(wizards);
+            window.setOnShowTab(known::selectTab);
             subscriptions.add(window.sidePanelShown().subscribe(known::showSidePanel));
             deployment = known;
         }

@@ -119,7 +119,7 @@ public final class TopologyViewModel {
         return !presented.get()
                 && moment.deployment()
                         .get()
-                        .filter(shown -> shown.kind() == DeploymentKind.REMOTE)
+                        .filter(shown -> shown.present().kind() == DeploymentKind.REMOTE)
                         .isPresent()
                 && moment.snapshot().get().topology().has(Capability.SLOTS)
                 && moment.snapshot().get().topology().masters().stream()

@@ -1,0 +1,141 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.MonitorSettings;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaReport;
+import org.clusterarium.model.topology.SentinelReport;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+
+/**
+ * Sentinels as far as their logs tell them, to simulate a failover again. The logs name the master, the quorum and the Sentinels. All else has the default
+ * of Redis, so this is no observation.
+ */
+public final class LoggedSentinels {
+    private static final Pattern VERDICT = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
+    private static final Pattern PEER = Pattern.compile("sentinel ([0-9a-f]{40}) (\\S+) (\\d{1,5}) @ .*");
+    private static final int USUAL_PORT = 26_379;
+    private static final long FAILOVER_TIMEOUT_MILLIS = 180_000;
+    private static final int PRIORITY = 100;
+
+    private LoggedSentinels() {}
+
+    /**
+     * The deployment just before a failure, with the Sentinels that then agreed on it.
+     *
+     * @param timeline made of logs
+     * @param downAfterMillis which logs do not name
+     * @return empty if no Sentinel wrote such an agreement, or fewer Sentinels are known than the quorum needs
+     */
+    public static Optional<DeploymentSnapshot> before(Timeline timeline, long failureMicros, long downAfterMillis) {
+        DeploymentSnapshot before = timeline.snapshotAt(failureMicros - 1);
+        Map<NodeId, NodeAddress> sentinels = sentinels(timeline);
+        return said(timeline, failureMicros)
+                .filter(said -> said.event().equals("+odown"))
+                .map(said -> VERDICT.matcher(said.text()))
+                .filter(Matcher::matches)
+                .findFirst()
+                .filter(verdict -> Integer.parseInt(verdict.group(4)) <= sentinels.size())
+                .flatMap(verdict -> before.topology().masters().stream()
+                        .filter(master -> master.address().withoutBus().equals(address(verdict)))
+                        .findFirst()
+                        .map(master -> report(
+                                verdict.group(1),
+                                new MonitorSettings(
+                                        Integer.parseInt(verdict.group(4)),
+                                        downAfterMillis,
+                                        FAILOVER_TIMEOUT_MILLIS,
+                                        1),
+                                master,
+                                before.topology())))
+                .map(master -> before.with(reports(master, sentinels, before.timeMicros())));
+    }
+
+    private static Stream<TraceEvent.SentinelSaid> said(Timeline timeline, long fromMicros) {
+        return timeline.events(fromMicros, Long.MAX_VALUE).stream()
+                .filter(TraceEvent.SentinelSaid.class::isInstance)
+                .map(TraceEvent.SentinelSaid.class::cast);
+    }
+
+    private static NodeAddress address(Matcher parts) {
+        return new NodeAddress(parts.group(2), Integer.parseInt(parts.group(3)), 0);
+    }
+
+    /** Rotated logs may lack the ids and addresses. Sentinels that are known by their logs only get hosts of their own. */
+    private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
+        Map<NodeAddress, NodeId> named = new LinkedHashMap<>();
+        said(timeline, Long.MIN_VALUE)
+                .map(said -> PEER.matcher(said.text()))
+                .filter(Matcher::matches)
+                .forEach(peer -> named.put(address(peer), new NodeId(peer.group(1))));
+        Map<NodeId, NodeAddress> all = new TreeMap<>();
+        named.forEach((address, id) -> all.put(id, address));
+        List<NodeId> writers = said(timeline, Long.MIN_VALUE)
+                .map(TraceEvent.SentinelSaid::sentinel)
+                .distinct()
+                .toList();
+        for (NodeId writer : writers) {
+            if (all.size() < writers.size()) {
+                all.putIfAbsent(writer, new NodeAddress("sentinel" + (all.size() + 1), USUAL_PORT, 0));
+            }
+        }
+        return all;
+    }
+
+    private static MasterReport report(
+            String name, MonitorSettings settings, ClusterNode master, ClusterTopology topology) {
+        List<ReplicaReport> replicas = topology.replicasOf(master.id()).stream()
+                .map(replica -> new ReplicaReport(
+                        up(replica.address(), replica.id(), "slave"),
+                        Optional.of(master.address().withoutBus()),
+                        0,
+                        PRIORITY,
+                        0,
+                        0,
+                        false))
+                .toList();
+        return new MasterReport(
+                name, up(master.address(), master.id(), "master"), settings, 0, "", 0, false, replicas, List.of());
+    }
+
+    private static SentinelReports reports(MasterReport master, Map<NodeId, NodeAddress> sentinels, long timeMicros) {
+        List<SentinelReport> reports = new ArrayList<>();
+        sentinels.forEach((id, address) -> {
+            List<InstanceReport> peers = sentinels.entrySet().stream()
+                    .filter(other -> !other.getKey().equals(id))
+                    .map(other -> up(other.getValue(), other.getKey(), "sentinel"))
+                    .toList();
+            reports.add(new SentinelReport(
+                    address,
+                    Optional.of(id),
+                    id.value(),
+                    true,
+                    timeMicros,
+                    false,
+                    "",
+                    List.of(master.knowing(master.replicas(), peers))));
+        });
+        return new SentinelReports(reports);
+    }
+
+    private static InstanceReport up(NodeAddress address, NodeId id, String role) {
+        return new InstanceReport(address.withoutBus(), id.value(), Set.of(role), 0, 0, 0);
+    }
+}
