@@ -3,6 +3,7 @@ package org.clusterarium.screenshots;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.clusterarium.screenshots.scene.FleetScene;
 import org.clusterarium.screenshots.scene.HistoryScene;
 import org.clusterarium.screenshots.scene.LearningScenes;
 import org.clusterarium.screenshots.scene.OperationScenes;
@@ -22,7 +23,12 @@ public final class Catalogue {
 
     /** In the order in which they are drawn. */
     public static List<Picture> pictures() {
+        FleetScene fleet = new FleetScene();
         return Stream.of(
+                        twoLooks("fleet", fleet),
+                        twoLooks("cluster", fleet.cluster()),
+                        List.of(new Picture(
+                                "cluster-1920", fleet.cluster(), 1920, 940, Theme.DARK, Locale.ENGLISH, 42)),
                         everyLook("lab-healthy", Scenes.HEALTHY),
                         everyLook("host-killed", Scenes.HOST_KILLED),
                         everyLook("promotion", Scenes.PROMOTION),

@@ -24,15 +24,17 @@ final class OfferedConnections implements Connections {
     private static final int FIRST_PORT = 6379;
 
     private final DeploymentSnapshot cluster;
+    private final List<ConnectionSettings> saved;
 
     /** @param cluster whose nodes are found */
-    OfferedConnections(DeploymentSnapshot cluster) {
+    OfferedConnections(DeploymentSnapshot cluster, List<ConnectionSettings> saved) {
+        this.saved = saved;
         this.cluster = cluster;
     }
 
     @Override
     public List<ConnectionSettings> saved() {
-        return List.of();
+        return saved;
     }
 
     @Override

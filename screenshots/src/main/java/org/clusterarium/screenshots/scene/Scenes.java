@@ -1,5 +1,6 @@
 package org.clusterarium.screenshots.scene;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class Scenes {
     /** After a trial: addresses of containers were found by the ids of the nodes. */
     public static final Scene CONNECT = lab(
             Moment.HEALTHY,
-            (window, lab) -> window.connections().set(Optional.of(new OfferedConnections(lab.latest()))),
+            (window, lab) -> window.connections().set(Optional.of(new OfferedConnections(lab.latest(), List.of()))),
             hands -> hands.run("connect")
                     .type("#connect-seeds", "localhost:6380 localhost:6381")
                     .type("#connect-name", "shop")

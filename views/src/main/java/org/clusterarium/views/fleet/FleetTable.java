@@ -131,12 +131,14 @@ final class FleetTable extends TableView<FleetRow> {
     private Node problem(FleetRow row) {
         Label problem = label(words.problem(row), "fleet-problem");
         problem.setWrapText(true);
+        problem.setMinHeight(USE_PREF_SIZE);
         String next = words.next(row);
         if (next.isEmpty()) {
             return problem;
         }
         Label second = label(next, "fleet-next");
         second.setWrapText(true);
+        second.setMinHeight(USE_PREF_SIZE);
         return lines(problem, second);
     }
 
@@ -205,6 +207,21 @@ final class FleetTable extends TableView<FleetRow> {
             super.updateItem(row, empty);
             setGraphic(row == null ? null : content.apply(row));
             setAccessibleText(row == null ? null : Spoken.words(getGraphic()));
+        }
+
+        /** A row asks without a width. Wrapped text would then take a line for each letter, and one outage would fill the page. */
+        @Override
+        protected double computePrefHeight(double width) {
+            if (getGraphic() == null) {
+                return 0;
+            }
+            // new content gets its font only with the next frame
+            getGraphic().applyCss();
+            double room = getTableColumn().getWidth()
+                    - snappedLeftInset()
+                    - snappedRightInset()
+                    - getFont().getSize();
+            return snappedTopInset() + getGraphic().prefHeight(room) + snappedBottomInset();
         }
     }
 

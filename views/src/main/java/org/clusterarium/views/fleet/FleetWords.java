@@ -190,9 +190,11 @@ final class FleetWords {
 
     String free(FleetRow row) {
         return figures(row)
-                .map(figures -> figures.freeBytes().isPresent()
-                        ? quantities.bytes(figures.freeBytes().getAsLong())
-                        : texts.get("noLimit"))
+                .map(figures -> figures.nodesUp() == 0
+                        ? "–"
+                        : figures.freeBytes().isPresent()
+                                ? quantities.bytes(figures.freeBytes().getAsLong())
+                                : texts.get("noLimit"))
                 .orElse("");
     }
 

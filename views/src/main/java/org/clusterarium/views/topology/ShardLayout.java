@@ -31,8 +31,10 @@ final class ShardLayout {
      */
     private record Room(Detail detail, double radius, double row, double letter) {}
 
-    private static final List<Room> NAMED =
-            List.of(new Room(Detail.FULL, 24, 50, 9.2), new Room(Detail.COMPACT, 7, 22, 7));
+    private static final List<Room> NAMED = List.of(
+            new Room(Detail.FULL, 24, 50, 9.2),
+            new Room(Detail.FULL, 15, 50, 9.2),
+            new Room(Detail.COMPACT, 11, 22, 7));
 
     private record Column(int shard, List<NodeId> nodes) {}
 

@@ -2,6 +2,7 @@ package org.clusterarium.views.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import javafx.stage.Stage;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.Allowance;
@@ -20,8 +22,10 @@ import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
+import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 
 class FleetViewModelTest {
@@ -73,6 +77,24 @@ class FleetViewModelTest {
         assertThat(names()).containsExactly(lab.name(), "shop");
         assertThat(words.answer(fleet.rows().get())).isEqualTo(lab.name() + " has an outage.");
         assertThat(words.rest(fleet.rows().get())).isEqualTo("1 is healthy");
+    }
+
+    @Test
+    void theRowOfAnOutageLeavesRoomForTheOthers() {
+        open.set(0, new SampleDeployment(SampleDeployment.FAIL));
+        see(HealthState.HEALTHY, HealthState.OUTAGE);
+        assertThat(words.next(fleet.rows().get().getFirst())).isNotEmpty();
+        FleetView.Ways nowhere = (FleetView.Ways) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FleetView.Ways.class}, (proxy, method, arguments) -> null);
+        FleetView view = FxStage.onFx(() -> new FleetView(fleet, nowhere, Locale.ENGLISH));
+        Stage stage = FxStage.show(view, Theme.DARK, 1440, 400);
+        FxStage.settle(stage, () -> {});
+
+        double height = FxStage.onFx(
+                () -> view.lookup(".table-row-cell:outage").getLayoutBounds().getHeight());
+        FxStage.onFx(stage::close);
+
+        assertThat(height).isBetween(40.0, 150.0);
     }
 
     @Test

@@ -128,6 +128,7 @@ class HostsTreeViewModelTest {
         Totals totals = tree.totals().get();
 
         assertThat(totals.nodes()).isEqualTo(6);
+        assertThat(totals.dataBytes()).as("of the masters only").isPositive().isLessThan(totals.memoryBytes());
         assertThat(totals.answering()).isEqualTo(4);
         assertThat(totals.masters()).isEqualTo(2);
         assertThat(totals.replicas()).isEqualTo(2);

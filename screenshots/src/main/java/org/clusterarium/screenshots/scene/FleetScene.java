@@ -1,0 +1,134 @@
+package org.clusterarium.screenshots.scene;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.health.DayLog;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.Diagnosis;
+import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.incident.IncidentTracker;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.shell.Page;
+import org.clusterarium.views.shell.WindowViewModel;
+
+/** The deployments of a user, one in each state. Each is a simulation, and the program's own judge says how it is. */
+public final class FleetScene implements Scene {
+    private static final long SECOND = 1_000_000;
+
+    private final List<Deployment> deployments = new ArrayList<>();
+    private final List<DeploymentStatus> statuses = new ArrayList<>();
+    private OptionalLong playedSeed = OptionalLong.empty();
+
+    /** The same deployments, with the page of the cluster that has failed over. */
+    public Scene cluster() {
+        return new Scene() {
+            @Override
+            public Deployment play(long seed, Locale language) {
+                return FleetScene.this.play(seed, language);
+            }
+
+            @Override
+            public void prepare(WindowViewModel window, Deployment shown) {
+                connect(window);
+            }
+        };
+    }
+
+    @Override
+    public Deployment play(long seed, Locale language) {
+        if (playedSeed.equals(OptionalLong.of(seed))) {
+            return deployments.getFirst();
+        }
+        playedSeed = OptionalLong.of(seed);
+        deployments.clear();
+        statuses.clear();
+        add("search", LabOptions.DEFAULT, seed, Allowance.NONE, 12, "host02");
+        add("checkout", LabOptions.DEFAULT, seed + 1, Allowance.NONE, 5, "host03");
+        add("inventory", LabOptions.SENTINELS, seed, Allowance.NONE, 4, "host01", "host02", "host03");
+        add(
+                "pricing",
+                LabOptions.DEFAULT,
+                seed + 2,
+                Allowance.NONE.withWorkUntil(deployments.getFirst().nowMicros() + 3_600 * SECOND),
+                12,
+                "host01");
+        add("sessions", LabOptions.SENTINELS, seed + 1, Allowance.NONE, 2);
+        add("catalog", LabOptions.DEFAULT, seed + 3, Allowance.NONE, 2);
+        return deployments.getFirst();
+    }
+
+    /** Kills some hosts, and judges the deployment once a second from then on. */
+    private void add(String name, LabOptions shape, long seed, Allowance allowance, int seconds, String... killed) {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, shape, seed));
+        Deployment servers = new PicturedServers(lab);
+        HealthJudge judge = new HealthJudge();
+        IncidentTracker tracker = new IncidentTracker();
+        DayLog day = new DayLog();
+        Optional<DeploymentStatus> status = Optional.empty();
+        lab.runFor(10 * SECOND);
+        for (int second = 0; second <= seconds; second++) {
+            DeploymentSnapshot now = lab.latest();
+            Diagnosis made = judge.diagnose(now, servers, true, Map.of());
+            Standing standing = HealthJudge.stand(made, now, Optional.empty(), allowance);
+            Figures figures = Figures.of(now, made.observation());
+            tracker.note(now, standing.health());
+            day.note(now.timeMicros(), standing.health().state(), figures.commandsPerSecond());
+            long since = status.filter(
+                            before -> before.state() == standing.health().state())
+                    .map(DeploymentStatus::sinceMicros)
+                    .orElse(now.timeMicros());
+            status = Optional.of(new DeploymentStatus(
+                    name,
+                    standing,
+                    since,
+                    now,
+                    figures,
+                    day.slices(),
+                    tracker.incidents(),
+                    tracker.incidents().reversed().stream().findFirst()));
+            if (second == 0) {
+                Stream.of(killed).forEach(host -> lab.inject(new Fault.KillHost(host)));
+            }
+            lab.runFor(second < seconds ? SECOND : 0);
+        }
+        deployments.add(servers);
+        statuses.add(status.orElseThrow());
+    }
+
+    @Override
+    public void prepare(WindowViewModel window, Deployment shown) {
+        connect(window);
+        window.show(new Page.All());
+    }
+
+    private void connect(WindowViewModel window) {
+        List<ConnectionSettings> saved = Stream.concat(
+                        deployments.stream().map(one -> saved(one.name(), ConnectionLabel.PROD)),
+                        Stream.of(saved("load-test", ConnectionLabel.DEV)))
+                .toList();
+        window.connections().set(Optional.of(new OfferedConnections(DeploymentSnapshot.EMPTY, saved)));
+        deployments.forEach(window::add);
+        window.fleet().fleet().set(() -> statuses);
+        window.fleet().refresh();
+    }
+
+    private static ConnectionSettings saved(String name, ConnectionLabel label) {
+        return ConnectionSettings.to(name, List.of(NodeAddress.of(name + ".example.com", 7000)))
+                .withLabel(label);
+    }
+}
