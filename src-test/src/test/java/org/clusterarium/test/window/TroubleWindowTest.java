@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class TroubleWindowTest {
     private static final int PATIENCE_SECONDS = 90;
-    /** Keeps a server busy for 150 ms, however fast the machine is. */
+    /** Keeps a server busy for 0.8 s, which stands out on a loaded machine too. */
     private static final String SCRIPT =
             "local function now() local t = redis.call('TIME') return t[1] * 1e6 + t[2] end"
-                    + " local start = now() while now() - start < 150000 do end";
+                    + " local start = now() while now() - start < 800000 do end";
 
     @TempDir
     private Path folder;

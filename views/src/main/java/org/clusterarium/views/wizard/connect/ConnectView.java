@@ -76,6 +76,7 @@ public final class ConnectView extends StackPane {
         visibleProperty().bind(viewModel.open());
         subscriptions.add(viewModel.open().subscribe(open -> {
             if (open) {
+                scroll.reveal(form);
                 seeds.requestFocus();
             }
         }));
