@@ -15,6 +15,7 @@ module org.clusterarium.app {
     requires java.desktop;
     requires java.keyring;
     requires java.sql;
+    requires jdk.httpserver;
     requires jdk.unsupported;
     requires lettuce.core;
     requires org.apache.sshd.osgi;
@@ -27,9 +28,10 @@ module org.clusterarium.app {
     // the records of a report are copied with invented names
     opens org.clusterarium.app.report to
             org.clusterarium.model;
-
     opens org.clusterarium.app.console to
             info.picocli;
+    opens org.clusterarium.app.history to
+            org.clusterarium.model;
     opens org.clusterarium.app.window to
             org.clusterarium.views;
 }

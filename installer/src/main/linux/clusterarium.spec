@@ -25,7 +25,7 @@ APPLICATION_DESCRIPTION
 rm -rf %{buildroot}
 install -d %{buildroot}%{program} %{buildroot}/usr/bin %{buildroot}/usr/share/applications %{buildroot}/usr/share/mime/packages \
     %{buildroot}%{icons} %{buildroot}/usr/share/doc %{buildroot}/usr/share/man/man1 \
-    %{buildroot}%{bash} %{buildroot}%{zsh} %{buildroot}%{fish}
+    %{buildroot}/usr/lib/systemd/system %{buildroot}%{bash} %{buildroot}%{zsh} %{buildroot}%{fish}
 cp -r %{_sourcedir}%{program}/. %{buildroot}%{program}
 ln -s %{program}/bin/clusterarium %{buildroot}/usr/bin/clusterarium
 ln -s %{program}/lib/app/legal %{buildroot}/usr/share/doc/clusterarium
@@ -34,6 +34,7 @@ ln -s %{program}/lib/clusterarium-clusterarium-MimeInfo.xml %{buildroot}/usr/sha
 ln -s %{program}/lib/app/share/completion/clusterarium %{buildroot}%{bash}/clusterarium
 ln -s %{program}/lib/app/share/completion/_clusterarium %{buildroot}%{zsh}/_clusterarium
 ln -s %{program}/lib/app/share/completion/clusterarium.fish %{buildroot}%{fish}/clusterarium.fish
+ln -s %{program}/lib/app/share/systemd/clusterarium-watch.service %{buildroot}/usr/lib/systemd/system
 for page in %{buildroot}%{program}/lib/app/share/man/man1/*.1; do
     ln -s "%{program}/lib/app/share/man/man1/${page##*/}" %{buildroot}/usr/share/man/man1
 done
@@ -48,6 +49,7 @@ done
 /usr/share/applications/clusterarium.desktop
 /usr/share/mime/packages/clusterarium.xml
 %{icons}/*
+/usr/lib/systemd/system/clusterarium-watch.service
 /usr/share/man/man1/clusterarium*.1
 %{bash}/clusterarium
 %{zsh}/_clusterarium

@@ -86,7 +86,7 @@ final class ProgramFiles {
         return options;
     }
 
-    /** Copies what lies beside the jars: notices of libraries, man pages and completion for shells. */
+    /** Copies what lies beside the jars: notices of libraries, man pages, completion for shells and the systemd unit. */
     void copyDocuments(Path appFolder) throws IOException {
         for (String name : List.of(LEGAL_FOLDER, "share")) {
             Path from = dist.resolve(name);

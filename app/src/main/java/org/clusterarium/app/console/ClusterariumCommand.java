@@ -35,7 +35,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = {"See, operate and break Redis® and Valkey clusters.", "Without a command, it opens the window."})
 public final class ClusterariumCommand implements Callable<Integer> {
     /** What a command line begins with, unless it opens the window. */
-    private static final List<String> GROUPS = List.of("cluster", "sentinel", "keys", "incident", "lab", "sim");
+    private static final List<String> GROUPS =
+            List.of("cluster", "sentinel", "keys", "watch", "incident", "lab", "sim");
 
     /** The commands of {@code cluster}, as its help lists them. */
     private static final List<String> OF_CLUSTER = List.of(
@@ -129,6 +130,7 @@ public final class ClusterariumCommand implements Callable<Integer> {
             case "cluster" -> group(words, new ClusterCommand(), OF_CLUSTER, furtherOfCluster(words));
             case "sentinel" -> group(words, new SentinelCommand(), OF_SENTINEL);
             case "keys" -> group(words, new KeysCommand(), List.of("report"));
+            case "watch" -> new CommandLine(new WatchCommand());
             case "incident" -> group(words, new IncidentCommand(), IncidentCommand.NAMES);
             case "lab" -> group(words, new LabCommand(), List.of("run", "demo"));
             default -> group(words, new SimCommand(), List.of("show", "page", "lessons", "forecast", "replay", "run"));

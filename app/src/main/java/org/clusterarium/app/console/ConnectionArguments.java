@@ -143,7 +143,7 @@ class ConnectionArguments extends OutputOptions {
         return texts == null && !isNamed() ? Optional.empty() : Optional.of(connection(texts));
     }
 
-    private ConnectionRequest request(List<String> texts) {
+    final ConnectionRequest request(List<String> texts) {
         // name:password@host, without the redis:// that would make it an address
         boolean hasLogin = texts.stream().anyMatch(text -> text.contains("@") && !text.contains("://"));
         if (refused != null || hasLogin) {
@@ -182,7 +182,7 @@ class ConnectionArguments extends OutputOptions {
     }
 
     /** Whether a node or a saved connection is named by an option. */
-    private boolean isNamed() {
+    final boolean isNamed() {
         return host != null || port != null || saved != null;
     }
 

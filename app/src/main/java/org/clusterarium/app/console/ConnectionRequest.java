@@ -28,6 +28,22 @@ public record ConnectionRequest(
     /** @param user empty for the default user */
     public record SentinelLogin(String user, Optional<Path> passwordFile) {}
 
+    /** A saved connection as it is. */
+    static ConnectionRequest of(ConnectionSettings saved) {
+        return new ConnectionRequest(
+                Optional.of(saved.name()),
+                ConnectionSettings.to(saved.name(), List.of()),
+                List.of(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                new SentinelLogin("", Optional.empty()));
+    }
+
+    ConnectionRequest named(String name) {
+        return new ConnectionRequest(saved, settings.withName(name), seeds, passwordFile, ask, other, sentinels);
+    }
+
     ConnectionRequest with(OtherServer server) {
         return new ConnectionRequest(saved, settings, seeds, passwordFile, ask, Optional.of(server), sentinels);
     }

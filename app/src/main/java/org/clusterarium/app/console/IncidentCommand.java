@@ -1,9 +1,12 @@
 package org.clusterarium.app.console;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.app.history.CollectorHistory;
+import org.clusterarium.model.deployment.HistorySource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +21,35 @@ import picocli.CommandLine.Parameters;
         description = "Tells what happened to your servers.",
         synopsisSubcommandLabel = "COMMAND")
 final class IncidentCommand {
-    static final List<String> NAMES = List.of("read");
+    static final List<String> NAMES = List.of("list", "show", "read");
+
+    private static final int DAYS_KEPT = 366;
+
+    @Command(name = "list", description = "Lists the incidents that the window or clusterarium watch has recorded.")
+    static int list(
+            @Mixin HistoryArguments on,
+            @Option(
+                            names = "--days",
+                            paramLabel = "N",
+                            defaultValue = "7",
+                            description = "How far to look back (default 7).")
+                    int days) {
+        if (days < 1) {
+            throw on.bad("--days needs at least 1.");
+        }
+        return on.jobs().tellIncidents(on.request(days, Optional.empty()), on.console());
+    }
+
+    @Command(name = "show", description = "Tells a recorded incident from its beginning to its end.")
+    static int show(
+            @Mixin HistoryArguments on,
+            @Parameters(
+                            paramLabel = "ID",
+                            defaultValue = IncidentJob.Request.LAST,
+                            description = "As incident list shows it (default: the last incident).")
+                    String id) {
+        return on.jobs().tellIncidents(on.request(DAYS_KEPT, Optional.of(id)), on.console());
+    }
 
     @Command(
             name = "read",
@@ -29,6 +60,34 @@ final class IncidentCommand {
             })
     static int read(@Mixin ReadArguments on) {
         return on.jobs().readLogs(on.request(), on.console());
+    }
+
+    /** Which history is read. */
+    static final class HistoryArguments extends OutputOptions {
+        @Option(names = "--deployment", paramLabel = "NAME", description = "Only the incidents of this deployment.")
+        private Optional<String> deployment = Optional.empty();
+
+        @Option(
+                names = "--from",
+                paramLabel = "URL",
+                description = "Ask a collector: http://127.0.0.1:" + CollectorHistory.PORT
+                        + " on this computer, or ssh://USER@HOST.")
+        private String from = "";
+
+        @SuppressWarnings("UnusedVariable") // picocli acts on it
+        @Option(
+                names = {"-h", "--help"},
+                usageHelp = true,
+                description = "Show this help message and exit.")
+        private boolean help;
+
+        IncidentJob.Request request(int days, Optional<String> id) {
+            HistorySource source = new HistorySource(from);
+            if (!source.isValid()) {
+                throw bad("--from needs http://HOST:PORT or ssh://USER@HOST, without a password.");
+            }
+            return new IncidentJob.Request(source, deployment, Duration.ofDays(days), id);
+        }
     }
 
     /** The logs, and what becomes of them. */

@@ -133,6 +133,12 @@ public interface Jobs {
     /** Tells what the logs of servers say; returns 1 if that is nothing. */
     int readLogs(LogRequest request, Console console);
 
+    /** Lists or tells recorded incidents; returns 1 if they cannot be read. */
+    int tellIncidents(IncidentJob.Request request, Console console);
+
+    /** Records deployments until the process is told to end; returns 1 if it cannot begin. */
+    int watch(WatchRequest request, Console console);
+
     /** Opens the window on a simulation. */
     int showSimulation(SimulationSource source, Console console);
 

@@ -81,7 +81,8 @@ public final class RemoteAccess {
                 saved.listing());
     }
 
-    private List<ConnectionSettings> saved() {
+    /** The connections that the window has saved. */
+    List<ConnectionSettings> saved() {
         return new SettingsFile(SettingsLocation.settingsFile(properties, environment))
                 .connections(
                         problem -> LoggerFactory.getLogger(RemoteAccess.class).warn("{}", problem));

@@ -63,8 +63,10 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     }
 
     private void run() {
+        HeapTrimmer heap = new HeapTrimmer();
         while (!isClosed) {
             watched.values().forEach(this::look);
+            heap.consider();
             try {
                 Thread.sleep(PACE);
             } catch (InterruptedException e) {

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
@@ -29,7 +31,10 @@ import org.clusterarium.model.watch.Deployment;
 final class WatchedDeployment {
     /** So often figures are judged again while nothing else has changed, in microseconds. */
     private static final long FIGURES_MICROS = 5_000_000;
+    /** So long a connection without any known server counts as connecting, though one of its addresses fails. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final long openedNanos = System.nanoTime();
     private final Deployment deployment;
     private final HealthJudge judge = new HealthJudge();
     private final DayLog day = new DayLog();
@@ -41,6 +46,7 @@ final class WatchedDeployment {
     private long judgedMicros;
     private long lookedMicros = Long.MIN_VALUE / 2;
     private boolean isOperating;
+    private boolean hasSeenServers;
     private CompletableFuture<Examination> looking = CompletableFuture.completedFuture(null);
     private DeploymentSnapshot lookedAt = DeploymentSnapshot.EMPTY;
     private volatile Optional<DeploymentStatus> status = Optional.empty();
@@ -73,35 +79,51 @@ final class WatchedDeployment {
             hasNews = true;
         }
         lookCloser(now, micros);
-        if (isFirstLook()) {
+        if (isFirstLook(now)) {
             // without the settings of the servers, the first answer would often be wrong
+            tracked = now;
             return Optional.empty();
         }
         hasNews |= takeRecorded(now);
+        Allowance allowance = allowances.apply(deployment.name());
+        hasNews |= status.filter(before -> !before.standing().allowance().equals(allowance))
+                .isPresent();
+        if (!hasNews && now == tracked) {
+            return Optional.empty();
+        }
+        status.ifPresent(before -> trackBefore(now, before.standing().health()));
         if (!hasNews && micros - judgedMicros < FIGURES_MICROS && Examination.isAlike(judged, now)) {
             return status.flatMap(before -> track(now, before));
         }
         judged = now;
         judgedMicros = micros;
         Diagnosis made = judge.diagnose(now, deployment, true, Map.of());
-        Standing standing = HealthJudge.stand(made, now, underWay, allowances.apply(deployment.name()));
+        Standing standing = HealthJudge.stand(made, now, underWay, allowance);
         tracked = now;
         tracker.note(now, standing.health());
         status = Optional.of(describe(now, Figures.of(now, made.observation()), standing));
         return status;
     }
 
-    /** The tracker needs every poll, also one that leaves the state as it is. Empty if the incidents stay the same. */
-    private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
-        if (now != tracked) {
-            tracked = now;
-            tracker.note(now, before.standing().health());
-            if (!tracker.incidents().equals(before.incidents())) {
-                status = Optional.of(describe(now, before.figures(), before.standing()));
-                return status;
-            }
+    /** The tracker needs every poll, also those between two looks. */
+    private void trackBefore(DeploymentSnapshot now, Health health) {
+        if (now.timeMicros() > tracked.timeMicros()) {
+            deployment
+                    .timeline()
+                    .snapshots(tracked.timeMicros() + 1, now.timeMicros())
+                    .forEach(missed -> tracker.note(missed, health));
         }
-        return Optional.empty();
+    }
+
+    /** For a poll that leaves the state as it is. Empty if the incidents stay the same, too. */
+    private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
+        tracked = now;
+        tracker.note(now, before.standing().health());
+        if (tracker.incidents().equals(before.incidents())) {
+            return Optional.empty();
+        }
+        status = Optional.of(describe(now, before.figures(), before.standing()));
+        return status;
     }
 
     /** Reads the history once, on another thread. Returns whether that has ended since the last call. */
@@ -122,8 +144,21 @@ final class WatchedDeployment {
         return read.isPresent();
     }
 
-    private boolean isFirstLook() {
-        return status.isEmpty() && lookedAt != DeploymentSnapshot.EMPTY;
+    /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */
+    private boolean isFirstLook(DeploymentSnapshot now) {
+        if (now.nodes().isEmpty()) {
+            return status.isEmpty()
+                    && deployment
+                            .remote()
+                            .filter(remote ->
+                                    remote.troubles().isEmpty() || System.nanoTime() - openedNanos < SEARCH_NANOS)
+                            .isPresent();
+        }
+        return !hasSeenServers && lookedAt != DeploymentSnapshot.EMPTY && isAnswering(now);
+    }
+
+    private static boolean isAnswering(DeploymentSnapshot now) {
+        return !now.nodes().isEmpty() && !SnapshotCheck.isSilent(now);
     }
 
     private DeploymentStatus describe(DeploymentSnapshot now, Figures figures, Standing standing) {
@@ -152,6 +187,7 @@ final class WatchedDeployment {
         }
         DeploymentSnapshot then = lookedAt;
         lookedAt = DeploymentSnapshot.EMPTY;
+        hasSeenServers |= isAnswering(then);
         if (looking.isCompletedExceptionally()) {
             return status.isEmpty();
         }
@@ -159,12 +195,22 @@ final class WatchedDeployment {
         return true;
     }
 
+    /** A risk that has been there for more than a minute is looked at as rarely as a healthy deployment. */
+    private long pauseMicros(DeploymentSnapshot now, HealthState state) {
+        boolean isOld = state == HealthState.AT_RISK
+                && status.filter(last -> now.timeMicros() - last.sinceMicros() > HealthJudge.CALM_MICROS
+                                && last.incidents().stream()
+                                        .allMatch(one -> one.endMicros().isPresent()))
+                        .isPresent();
+        return judge.pauseMicros(now, isOld ? HealthState.HEALTHY : state);
+    }
+
     private void lookCloser(DeploymentSnapshot now, long micros) {
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
         boolean isDue = looking.isDone()
                 && lookedAt == DeploymentSnapshot.EMPTY
                 && deployment.clock().isEmpty()
-                && micros - lookedMicros >= judge.pauseMicros(now, state);
+                && (micros - lookedMicros >= pauseMicros(now, state) || (!hasSeenServers && isAnswering(now)));
         if (isDue) {
             deployment.operations().ifPresent(work -> {
                 lookedMicros = micros;

@@ -17,6 +17,7 @@ import io.lettuce.core.resource.SocketAddressResolver;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.CharBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,10 +99,7 @@ final class LettuceWires implements Wires {
                 });
     }
 
-    /**
-     * In milliseconds. Lettuce ends what takes too long itself, but forgets commands now and then that it gets at the moment in which the server closes the
-     * connection.
-     */
+    /** In milliseconds. Lettuce ends what takes too long itself; this is the limit for commands that it forgets. */
     private long longest(List<NodeCommand> commands) {
         long own = commands.stream().mapToLong(DirectSocket::ownMillis).max().orElse(0);
         return options.limits().commandTimeout().toMillis() + own + GRACE_MILLIS;
@@ -119,8 +117,33 @@ final class LettuceWires implements Wires {
         for (AsyncCommand<byte[], byte[], NodeReply> command : batch) {
             replies.add(command.toCompletableFuture().exceptionally(failure -> FailureText.reply(failure)));
         }
-        return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-                .thenApply(all -> replies.stream().map(CompletableFuture::join).toList());
+        CompletableFuture<Void> all = CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new));
+        onceClosed(
+                connection,
+                all,
+                () -> replies.forEach(reply -> reply.complete(FailureText.reply(new ClosedChannelException()))));
+        return all.thenApply(
+                done -> replies.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * Lettuce forgets commands that it gets while the server closes the connection. Sentinels close all connections of a new master, which would then seem to
+     * hang until the timeout.
+     */
+    private static void onceClosed(
+            StatefulRedisConnection<?, ?> connection, CompletableFuture<Void> replies, Runnable fail) {
+        replies.copy()
+                .completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRun(() -> {
+                    if (replies.isDone()) {
+                        return;
+                    }
+                    if (connection.isOpen()) {
+                        onceClosed(connection, replies, fail);
+                    } else {
+                        fail.run();
+                    }
+                });
     }
 
     @Override

@@ -13,12 +13,16 @@ import org.jspecify.annotations.Nullable;
  * a pause the last failure is the answer, so that asking a dead node costs nothing.
  */
 final class NodeLink {
+    /** The longest pause for a node that was connected before, so that its return is seen within a second. */
+    private static final Duration KNOWN_RETRY = Duration.ofMillis(500);
+
     private final Supplier<CompletionStage<StatefulRedisConnection<byte[], byte[]>>> connector;
     private final GatewayLimits limits;
     private final LongSupplier nanoTime;
 
     private @Nullable CompletableFuture<StatefulRedisConnection<byte[], byte[]>> current;
     private Duration pause;
+    private Duration longestPause;
     private long notBeforeNanos;
     private int unanswered;
     private boolean closed;
@@ -31,6 +35,7 @@ final class NodeLink {
         this.limits = limits;
         this.nanoTime = nanoTime;
         this.pause = limits.shortestRetry();
+        this.longestPause = limits.longestRetry();
     }
 
     /** The connection, when it is there; fails with the reason of the last failed attempt. */
@@ -82,13 +87,17 @@ final class NodeLink {
             @Nullable StatefulRedisConnection<byte[], byte[]> connection, @Nullable Throwable failure) {
         if (failure == null) {
             pause = limits.shortestRetry();
+            longestPause = shorter(limits.longestRetry(), KNOWN_RETRY);
         } else {
             notBeforeNanos = nanoTime.getAsLong() + pause.toNanos();
-            Duration doubled = pause.multipliedBy(2);
-            pause = doubled.compareTo(limits.longestRetry()) < 0 ? doubled : limits.longestRetry();
+            pause = shorter(pause.multipliedBy(2), longestPause);
         }
         if (closed && connection != null) {
             connection.closeAsync();
         }
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 }

@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.SshSettings;
@@ -45,7 +46,8 @@ final class ConnectionJson {
                         allowance(one.path("acceptedRisks"), one.path("workUntil")),
                         new Listing(
                                 one.path("group").asText(""),
-                                one.path("connects").asBoolean(true))));
+                                one.path("connects").asBoolean(true),
+                                new HistorySource(one.path("history").asText("")))));
             }
         }
         return connections;
@@ -87,7 +89,8 @@ final class ConnectionJson {
                 allowance.risks().forEach(risks::put);
             }
             one.put("group", connection.listing().group())
-                    .put("connects", connection.listing().connects());
+                    .put("connects", connection.listing().connects())
+                    .put("history", connection.listing().history().text());
             if (allowance.workUntilMicros() > 0) {
                 one.put("workUntil", allowance.workUntilMicros());
             }

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.Set;
 
 /** Files and folders that other users of the machine must not read. Where the file system knows no owners, the folder around them decides. */
@@ -87,6 +88,18 @@ public final class OwnerOnly {
         while (buffer.hasRemaining()) {
             channel.write(buffer);
         }
+    }
+
+    /**
+     * Whether its group or other users may read a file. False where the file system knows no owners.
+     *
+     * @throws IOException if the file is missing
+     */
+    public static boolean isShared(Path file) throws IOException {
+        return isPosix(file)
+                && !Collections.disjoint(
+                        Files.getPosixFilePermissions(file),
+                        Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
     }
 
     private static boolean isCutOff(Path file) throws IOException {

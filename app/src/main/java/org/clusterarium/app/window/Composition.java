@@ -1,5 +1,6 @@
 package org.clusterarium.app.window;
 
+import java.io.Console;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.clusterarium.app.console.ConnectionRequest;
 import org.clusterarium.app.console.ConsoleRuns;
 import org.clusterarium.app.console.ForecastJob;
 import org.clusterarium.app.console.ForecastRequest;
+import org.clusterarium.app.console.IncidentJob;
 import org.clusterarium.app.console.Investigation;
 import org.clusterarium.app.console.InvestigationJob;
 import org.clusterarium.app.console.Jobs;
@@ -36,6 +38,8 @@ import org.clusterarium.app.console.SentinelJob;
 import org.clusterarium.app.console.SimulationJob;
 import org.clusterarium.app.console.SimulationSource;
 import org.clusterarium.app.console.SimulationSources;
+import org.clusterarium.app.console.WatchJob;
+import org.clusterarium.app.console.WatchRequest;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.topology.NodeAddress;
@@ -112,7 +116,7 @@ final class Composition implements Jobs {
     public Map<String, Path> folders() {
         Map<String, Path> folders = new TreeMap<>();
         folders.put("Settings", SettingsLocation.settingsFile(properties, environment));
-        folders.put("Audit log and journals", SettingsLocation.stateFolder(properties, environment));
+        folders.put("Audit log, journals and history", SettingsLocation.stateFolder(properties, environment));
         return folders;
     }
 
@@ -192,6 +196,16 @@ final class Composition implements Jobs {
     @Override
     public int readLogs(LogRequest request, Console console) {
         return new LogJob(console).run(request);
+    }
+
+    @Override
+    public int tellIncidents(IncidentJob.Request request, Console console) {
+        return new IncidentJob(access, console).run(request);
+    }
+
+    @Override
+    public int watch(WatchRequest request, Console console) {
+        return new WatchJob(access, environment, console).run(request);
     }
 
     private OperationJob operations(Console console) {

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.fleet.Recorder;
+import org.clusterarium.app.history.ForeignHistory;
 import org.clusterarium.app.operation.OperationService;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.NodeSecret;
@@ -33,9 +34,11 @@ import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
-import org.clusterarium.model.deployment.Listing;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.deployment.SshSettings;
 import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -121,7 +124,8 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     access.audit(settings),
                     Optional.of(place -> OperationService.on(place, access.journals())));
             session.keepIn(new EventLog(access.events(), settings.name()));
-            session.offer(recorder.history());
+            offerHistory(session, secrets);
+            session.saveWhileHidden();
             synchronized (this) {
                 if (writing.isShutdown()) {
                     session.close();
@@ -146,6 +150,34 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 show.accept(session);
             });
         });
+    }
+
+    /** The key and the password of the connection's own SSH server also serve for a collector on that server. */
+    private void offerHistory(RemoteSession session, Secrets secrets) {
+        ConnectionSettings settings = session.settings();
+        HistorySource source = settings.listing().history();
+        SshSettings ssh = source.ssh();
+        boolean isSameServer = ssh.host().equals(settings.ssh().host())
+                && ssh.port() == settings.ssh().port()
+                && ssh.user().equals(settings.ssh().user());
+        Tunnel tunnel = !ssh.enabled()
+                ? Tunnel.NONE
+                : isSameServer ? tunnel(settings, secrets) : new SshTunnel(ssh, access.secrets()::ssh);
+        History local = recorder.history();
+        session.offer(
+                source.isLocal()
+                        ? local
+                        : new ForeignHistory(
+                                source,
+                                tunnel,
+                                local,
+                                () -> session.latest().topology().nodes()),
+                tunnel);
+    }
+
+    /** Whether a connection of this name is open. */
+    synchronized boolean isOpen(String name) {
+        return open.containsKey(name);
     }
 
     /** Opens what the command line names. Passwords that are not saved come from the environment, as for commands. */
@@ -196,8 +228,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     public void close(String name) {
         end(name);
         synchronized (this) {
-            saved.computeIfPresent(
-                    name, (same, one) -> one.with(new Listing(one.listing().group(), false)));
+            saved.computeIfPresent(name, (same, one) -> one.with(one.listing().closed()));
             if (!writing.isShutdown()) {
                 writing.execute(this::saveFile);
             }

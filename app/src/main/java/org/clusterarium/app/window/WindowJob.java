@@ -26,6 +26,7 @@ import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.session.lab.LabSession;
 import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.app.storage.ChannelsFile;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.app.storage.SettingsLocation;
@@ -90,8 +91,13 @@ final class WindowJob {
         try (LabLifecycle lifecycle = new LabLifecycle(window, () -> measured(startLab(window, options), host));
                 OwnLabs labs = new OwnLabs(window);
                 RemoteConnections connections = new RemoteConnections(window, properties, environment);
+                WindowNotifications notifications = new WindowNotifications(
+                        window,
+                        new ChannelsFile(SettingsLocation.settingsFile(properties, environment)),
+                        connections::isOpen);
                 FleetWatch fleet = new FleetWatch(connections::allowance)) {
             fleet.onStatus(connections::record);
+            fleet.onStatus(notifications::note);
             ProgramActions program = new ProgramActions(ProductVersion.lines(), lifecycle::start, host::close);
             window.onWindowThread(labs::install);
             window.onWindowThread(() -> judgeAll(window, fleet));

@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SshTunnelTest {
+public class SshTunnelTest {
     @Test
     void everyNodeIsReachedThroughTheTunnelAndItIsBuiltAgainWhenItBreaks(@TempDir Path folder) throws Exception {
         KeyPair hostKey = keyPair();
@@ -124,7 +124,7 @@ class SshTunnelTest {
                 .kind();
     }
 
-    private static SshServer server(int port, KeyPair hostKey, KeyPair userKey) throws IOException {
+    public static SshServer server(int port, KeyPair hostKey, KeyPair userKey) throws IOException {
         SshServer server = SshServer.setUpDefaultServer();
         server.setHost("127.0.0.1");
         server.setPort(port);
@@ -136,14 +136,14 @@ class SshTunnelTest {
         return server;
     }
 
-    private static Path knownHosts(Path folder, int port, KeyPair hostKey) throws IOException {
+    public static Path knownHosts(Path folder, int port, KeyPair hostKey) throws IOException {
         return Files.writeString(
                 folder.resolve("known_hosts"),
                 "[127.0.0.1]:" + port + " " + PublicKeyEntry.toString(hostKey.getPublic()) + "\n");
     }
 
     /** Of the kind that ssh-keygen makes. */
-    private static KeyPair keyPair() throws GeneralSecurityException {
+    public static KeyPair keyPair() throws GeneralSecurityException {
         return KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
     }
 

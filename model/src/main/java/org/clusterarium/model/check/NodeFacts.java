@@ -120,8 +120,12 @@ public record NodeFacts(
         return maxMemoryBytes > 0 && hasLessRoom && master.usedMemoryBytes > maxMemoryBytes;
     }
 
-    /** The same with the figures of a later poll, which tells less: what it leaves out is as it was. */
-    NodeFacts at(NodeFacts later) {
+    /**
+     * The same with the figures of a later poll, which tells less: what it leaves out is as it was.
+     *
+     * @param isClusterUp whether the cluster is known to have come up since
+     */
+    NodeFacts at(NodeFacts later, boolean isClusterUp) {
         Set<WriteObstacle> now = EnumSet.noneOf(WriteObstacle.class);
         now.addAll(later.obstacles());
         // most servers do not tell a pause in INFO: it lasts until the next close look
@@ -136,7 +140,7 @@ public record NodeFacts(
                 later.masterLinkUp(),
                 version,
                 refusedWrites,
-                isDown,
+                isDown && !isClusterUp,
                 later.copying(),
                 replicas,
                 now,

@@ -52,20 +52,25 @@ public final class SnapshotObservation {
     public static Optional<ClusterObservation> of(DeploymentSnapshot snapshot, Optional<ClusterObservation> closer) {
         return of(snapshot)
                 .map(seen -> closer.map(look -> new ClusterObservation(
-                                seen.views(), seen.hosts(), facts(snapshot, look), Map.of(), look.configuration()))
+                                seen.views(),
+                                seen.hosts(),
+                                facts(snapshot, look, snapshot.health().ok()),
+                                Map.of(),
+                                look.configuration()))
                         .orElse(seen));
     }
 
     /** A close look whose figures are brought up to date; for a snapshot in which the servers say of each other what they said then. */
     public static ClusterObservation refreshed(ClusterObservation look, DeploymentSnapshot snapshot) {
-        Map<NodeId, NodeFacts> facts = facts(snapshot, look);
+        Map<NodeId, NodeFacts> facts = facts(snapshot, look, false);
         facts.keySet().retainAll(look.facts().keySet());
         return new ClusterObservation(look.views(), look.hosts(), facts, look.currentEpochs(), look.configuration());
     }
 
-    private static Map<NodeId, NodeFacts> facts(DeploymentSnapshot snapshot, ClusterObservation look) {
+    private static Map<NodeId, NodeFacts> facts(
+            DeploymentSnapshot snapshot, ClusterObservation look, boolean isClusterUp) {
         Map<NodeId, NodeFacts> facts = facts(snapshot);
-        facts.replaceAll((node, now) -> look.facts().getOrDefault(node, now).at(now));
+        facts.replaceAll((node, now) -> look.facts().getOrDefault(node, now).at(now, isClusterUp));
         return facts;
     }
 

@@ -64,6 +64,11 @@ public enum Metric {
         return unit;
     }
 
+    /** Whether servers tell a sum since their start, of which the history keeps the growth per second. */
+    public boolean isCounter() {
+        return isCounter;
+    }
+
     /** What a server says now. Counters grow since its start, and their fields may be times in seconds. What it does not tell is missing. */
     public static Map<Metric, Double> read(InfoReply info) {
         Map<Metric, Double> readings = new EnumMap<>(Metric.class);

@@ -44,7 +44,8 @@ final class Episode {
 
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
     void note(DeploymentSnapshot now, HealthState state) {
-        worst = worse(worst, state);
+        // every failure begins as unknown; symptoms say for themselves whether it stays so
+        worst = worse(worst, state == HealthState.UNKNOWN ? HealthState.AT_RISK : state);
         now.sentinels().addresses().forEach(addresses::putIfAbsent);
         now.topology().nodes().stream()
                 .filter(node -> !node.address().host().isEmpty())

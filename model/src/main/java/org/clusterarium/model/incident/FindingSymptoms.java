@@ -8,23 +8,28 @@ import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.check.SentinelFinding;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
     /** A risk that was there from the beginning may be out of sight for a while, for example while its server is down. */
     private static final long USUAL_MICROS = 600_000_000;
+    /** Some checks only have their answers a while after connecting. Risks that they find then are no news. */
+    private static final long ARRIVAL_MICROS = 20_000_000;
     /** {@link NodeSymptoms} tells these better. */
     private static final Set<Class<?>> OF_NODES = Set.of(
             Finding.SlotsOfFailedOwner.class,
             Finding.ClusterDown.class,
             Finding.NodeFailed.class,
             Finding.NodeSuspected.class,
+            ReplicaFinding.MasterSilent.class,
             Finding.NotAsked.class,
             Finding.MasterWithoutReplica.class,
             Finding.NoMaster.class,
             SentinelFinding.MasterDown.class);
 
+    private final long startMicros;
     private final Consumer<Symptom> report;
     /** When each was seen last. */
     private final Map<Class<?>, Long> usual = new HashMap<>();
@@ -33,20 +38,23 @@ final class FindingSymptoms {
     private long lossMicros = Long.MIN_VALUE / 2;
 
     /**
-     * @param first the state when watching begins: its risks are no news, but an outage is
+     * @param startMicros when watching begins: the risks of that time are no news, but an outage is
      * @param report is given each symptom that begins
      */
-    FindingSymptoms(Health first, long nowMicros, Consumer<Symptom> report) {
+    FindingSymptoms(long startMicros, Consumer<Symptom> report) {
+        this.startMicros = startMicros;
         this.report = report;
-        kinds(first).values().stream()
-                .filter(finding -> finding.state() != HealthState.OUTAGE)
-                .forEach(finding -> usual.put(finding.getClass(), nowMicros));
     }
 
     /** @param hasLoss whether a server is lost; most findings then only repeat that */
     void note(Health health, boolean hasLoss, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
         lossMicros = hasLoss ? nowMicros : lossMicros;
+        if (nowMicros - startMicros < ARRIVAL_MICROS && lossMicros < startMicros) {
+            found.values().stream()
+                    .filter(finding -> finding.state() != HealthState.OUTAGE)
+                    .forEach(finding -> usual.put(finding.getClass(), nowMicros));
+        }
         usual.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
         usual.values().removeIf(seen -> nowMicros - seen > USUAL_MICROS);
         symptoms.values()
@@ -71,7 +79,9 @@ final class FindingSymptoms {
 
     private Symptom begin(Finding finding, long sinceMicros) {
         Symptom symptom = Symptom.of(
-                sinceMicros, HealthState.HEALTHY, until -> new IncidentFact.Found(sinceMicros, finding, until));
+                sinceMicros,
+                finding.state() == HealthState.UNKNOWN ? HealthState.UNKNOWN : HealthState.HEALTHY,
+                until -> new IncidentFact.Found(sinceMicros, finding, until));
         report.accept(symptom);
         return symptom;
     }

@@ -35,9 +35,9 @@ public final class IncidentTracker {
         private Sighting last;
         private long nowMicros;
 
-        Watch(Sighting first, Health health) {
+        Watch(Sighting first) {
             last = first;
-            findings = new FindingSymptoms(health, first.timeMicros(), this::add);
+            findings = new FindingSymptoms(first.timeMicros(), this::add);
         }
 
         void note(Sighting now, Health health) {
@@ -81,7 +81,7 @@ public final class IncidentTracker {
             watch = Optional.empty();
         }
         if (watch.isEmpty() && !now.isBlind()) {
-            watch = Optional.of(new Watch(now, health));
+            watch = Optional.of(new Watch(now));
         }
         watch.ifPresent(one -> one.note(now, health));
         newest().ifPresent(episode -> episode.note(snapshot, health.state()));

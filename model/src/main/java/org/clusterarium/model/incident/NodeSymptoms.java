@@ -3,22 +3,24 @@ package org.clusterarium.model.incident;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.HealthState;
-import org.clusterarium.model.observe.ChangeWitness;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.trace.TraceEvent;
 
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
     private final Consumer<Symptom> report;
     private final Map<NodeId, Symptom> lost = new HashMap<>();
+    /** The lost master of each replica that could take over. */
+    private final Map<NodeId, NodeId> heirs = new HashMap<>();
+
     private final Set<NodeId> removed = new HashSet<>();
     /** By the lost master, as it was before. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
@@ -43,13 +45,7 @@ final class NodeSymptoms {
      */
     void note(Sighting before, Sighting now, long changeMicros) {
         noteLosses(before, now, changeMicros);
-        if (hasLoss()) {
-            for (TraceEvent event : ChangeWitness.between(before.snapshot(), now.snapshot())) {
-                if (event instanceof TraceEvent.Promoted promoted) {
-                    noteTakeover(promoted.node(), promoted.formerMaster(), changeMicros);
-                }
-            }
-        }
+        noteTakeovers(now, changeMicros);
         noteService(now, changeMicros);
         noteReturns(now, changeMicros);
         noteReplicas(before, now, changeMicros);
@@ -59,21 +55,23 @@ final class NodeSymptoms {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
-            boolean isNews = was != null
-                    && !lost.containsKey(node.id())
-                    && (before.isBlind()
-                            // connections come back one by one, so silence alone says nothing yet
-                            ? now.isAccused(node) && !before.isAccused(was)
-                            : now.isLost(node) && !before.isLost(was));
+            if (was == null || lost.containsKey(node.id())) {
+                continue;
+            }
+            // after a time without any answer, connections come back one by one: silence alone says nothing yet
+            boolean isNews = before.isBlind()
+                    ? now.isAccused(node) && !before.isAccused(was)
+                    : now.isLost(node) && !before.isLost(was);
             if (isNews) {
                 boolean isSilent = now.isSilent(node);
                 long since = isSilent && !before.isBlind() ? now.stoppedMicros(node.id()) : changeMicros;
-                lose(was, before.topology().isServing(was), isSilent, since);
+                lose(was, before.topology(), isSilent, since);
             }
         }
     }
 
-    private void lose(ClusterNode node, boolean wasServing, boolean isSilent, long since) {
+    private void lose(ClusterNode node, ClusterTopology before, boolean isSilent, long since) {
+        boolean wasServing = before.isServing(node);
         NodeId id = node.id();
         IncidentFact failure = !isSilent
                 ? new IncidentFact.CutOff(since, id)
@@ -91,6 +89,7 @@ final class NodeSymptoms {
                                 : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id)))));
         if (wasServing) {
             int slots = node.slots().size();
+            before.replicasOf(id).forEach(replica -> heirs.put(replica.id(), id));
             unserved.put(
                     node,
                     begin(Symptom.of(
@@ -98,13 +97,20 @@ final class NodeSymptoms {
         }
     }
 
-    /** A planned failover is no incident. */
-    private void noteTakeover(NodeId replica, NodeId master, long changeMicros) {
-        Symptom failure = lost.get(master);
-        if (failure == null) {
-            return;
+    /** Only replicas of a lost master count: a planned failover is no incident. */
+    private void noteTakeovers(Sighting now, long changeMicros) {
+        heirs.values().removeIf(master -> !lost.containsKey(master));
+        for (ClusterNode node : now.topology().masters()) {
+            NodeId master = heirs.get(node.id());
+            if (master != null && now.topology().isServing(node)) {
+                heirs.values().removeIf(master::equals);
+                noteTakeover(node.id(), master, changeMicros);
+            }
         }
-        failure.confirm();
+    }
+
+    private void noteTakeover(NodeId replica, NodeId master, long changeMicros) {
+        Objects.requireNonNull(lost.get(master)).confirm();
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master)) {
                 symptom.confirm().end(changeMicros);
@@ -126,6 +132,7 @@ final class NodeSymptoms {
             ClusterNode node = nodes.get(master.id());
             if (node != null && (now.isAccused(node) || now.isOrphaning(node))) {
                 symptom.confirm();
+                Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }
         });
         endWhere(

@@ -99,11 +99,9 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
                 .anyMatch(status -> status != null && status.masterLinkUp());
     }
 
-    /** Whether a replica outside a cluster has lost this master, too. */
+    /** Whether its replicas have lost this master, too. */
     boolean isOrphaning(ClusterNode master) {
-        return !topology().has(Capability.BUS)
-                && replicasOf(master.id()).findAny().isPresent()
-                && !hasLinkedReplica(master.id());
+        return replicasOf(master.id()).findAny().isPresent() && !hasLinkedReplica(master.id());
     }
 
     boolean isClusterDown() {

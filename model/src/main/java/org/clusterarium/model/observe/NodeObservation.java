@@ -80,6 +80,11 @@ public record NodeObservation(
     }
 
     /** What it knows of the others as before, and newer figures. */
+    /** The same after the node has shown, maybe later, that it lives and that nothing has changed. */
+    public NodeObservation aliveAt(long micros) {
+        return micros > timeMicros ? withFigures(micros, info, opsPerSecond) : this;
+    }
+
     NodeObservation withFigures(long newMicros, NodeInfo newInfo, double newOpsPerSecond) {
         return new NodeObservation(
                 address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self);

@@ -59,6 +59,16 @@ public final class RecordedTimeline implements Timeline {
         changed(snapshot.timeMicros());
     }
 
+    /** Forgets all but the newest snapshots and bus messages. Other events stay. */
+    public synchronized void shrink(int mostSnapshots, int mostMessages) {
+        while (snapshots.size() > mostSnapshots) {
+            snapshots.removeOldest();
+        }
+        while (traffic.size() > mostMessages) {
+            traffic.removeOldest();
+        }
+    }
+
     /** Appends an event of any kind, bus traffic included; a late one is put in its place in time. */
     public synchronized void append(TraceEvent event) {
         if (event instanceof TraceEvent.BusTraffic message) {

@@ -121,6 +121,20 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aTakeoverIsSeenThoughTheReplicaMissedThePollBefore() {
+        poll(3);
+        hanging = Set.of(M2);
+        poll(4);
+        dead = Set.of(R2);
+        poll(1);
+        dead = Set.of();
+        topology = Sample.returned();
+        long promoted = poll(1);
+
+        assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, R2, M2));
+    }
+
+    @Test
     void aMasterThatOnlyThisProgramCannotReachRefusesNoWrites() {
         poll(3);
         dead = Set.of(M2);
@@ -147,9 +161,10 @@ class IncidentTrackerTest {
 
     @Test
     void oneFailedPollAPlannedFailoverAndOldRisksAreNoIncidents() {
-        findings = List.of(RISK);
         dead = Set.of(R3);
         poll(3);
+        findings = List.of(RISK);
+        poll(30);
         dead = Set.of(R3, M1);
         findings = List.of();
         poll(1);
@@ -177,7 +192,7 @@ class IncidentTrackerTest {
 
     @Test
     void aNewFindingIsOneIncidentThoughItComesAndGoes() {
-        poll(3);
+        poll(30);
         findings = List.of(RISK);
         long since = poll(5);
         findings = List.of();

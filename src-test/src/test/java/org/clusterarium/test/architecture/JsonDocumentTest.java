@@ -66,6 +66,7 @@ class JsonDocumentTest {
             Map.entry("cluster resume without an operation", "console/RecoveryReport"),
             Map.entry("sentinel info and sentinel check", "console/SentinelStatus"),
             Map.entry("keys report", "keys/ReportDocument"),
+            Map.entry("incident list, incident show and notifications", "fleet/IncidentDocument"),
             Map.entry("incident read", "console/LogJob"),
             Map.entry("lab run", "window/LabJob"),
             Map.entry("lab demo", "window/DemoJob"),
@@ -91,7 +92,7 @@ class JsonDocumentTest {
     @Test
     void everyWriterHasItsSection() throws IOException {
         List<String> writers = SourceRules.javaFiles(ROOT.resolve(SOURCES)).stream()
-                .filter(file -> Stream.of("console", "window", "keys")
+                .filter(file -> Stream.of("console", "window", "fleet", "keys")
                         .anyMatch(folder -> file.getParent().endsWith(folder)))
                 .filter(file -> read(file).contains("import com.fasterxml.jackson.databind.node."))
                 .map(file -> file.getParent().getFileName() + "/"

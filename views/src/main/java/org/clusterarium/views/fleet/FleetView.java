@@ -44,6 +44,8 @@ public final class FleetView extends VBox {
 
         void connectNew();
 
+        void chooseNotifications();
+
         void edit(ConnectionSettings settings);
 
         void copy(ConnectionSettings settings);
@@ -90,7 +92,11 @@ public final class FleetView extends VBox {
         connect.setId("fleet-connect");
         connect.setMinWidth(USE_PREF_SIZE);
         connect.setOnAction(event -> ways.connectNew());
-        HBox head = new HBox(sign, sentences, groups, connect);
+        Button notify = new Button(words.text("notifications"), new FontIcon("mdi2b-bell-outline"));
+        notify.setId("fleet-notifications");
+        notify.setMinWidth(USE_PREF_SIZE);
+        notify.setOnAction(event -> ways.chooseNotifications());
+        HBox head = new HBox(sign, sentences, groups, notify, connect);
         head.getStyleClass().add("answer");
         VBox.setVgrow(table, Priority.ALWAYS);
         table.setItems(rows);

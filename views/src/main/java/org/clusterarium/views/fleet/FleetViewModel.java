@@ -21,6 +21,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
+import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.watch.Deployment;
 
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
@@ -32,6 +33,7 @@ public final class FleetViewModel {
     private final ObjectProperty<Fleet> fleet = new SimpleObjectProperty<>(Fleet.NONE);
     private final ReadOnlyObjectWrapper<List<FleetRow>> rows = new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
+    private final ObjectProperty<Optional<Notifications>> notifications = new SimpleObjectProperty<>(Optional.empty());
     private long restMicros;
 
     /** @param open changes with the deployments of the window */
@@ -43,6 +45,11 @@ public final class FleetViewModel {
     /** How the deployments are; set by the application. */
     public ObjectProperty<Fleet> fleet() {
         return fleet;
+    }
+
+    /** Where notifications go; set by the application. */
+    public ObjectProperty<Optional<Notifications>> notifications() {
+        return notifications;
     }
 
     /** The worst first. */

@@ -14,6 +14,8 @@ import org.clusterarium.views.wizard.connect.ConnectView;
 import org.clusterarium.views.wizard.connect.ConnectViewModel;
 import org.clusterarium.views.wizard.connect.ModeSwitchView;
 import org.clusterarium.views.wizard.connect.ModeSwitchViewModel;
+import org.clusterarium.views.wizard.connect.NotificationsView;
+import org.clusterarium.views.wizard.connect.NotificationsViewModel;
 import org.clusterarium.views.wizard.newlab.NewLabView;
 import org.clusterarium.views.wizard.newlab.NewLabViewModel;
 import org.clusterarium.views.words.Messages;
@@ -30,6 +32,7 @@ final class ConnectionDialogs extends StackPane {
     private Optional<ConnectViewModel> connect = Optional.empty();
     private final NewLabViewModel newLab;
     private Optional<NewLabView> labView = Optional.empty();
+    private Optional<NotificationsView> notifications = Optional.empty();
 
     ConnectionDialogs(WindowViewModel window, Locale language) {
         this.window = window;
@@ -89,6 +92,7 @@ final class ConnectionDialogs extends StackPane {
     boolean isOpen() {
         return modeSwitch.asking().get().isPresent()
                 || newLab.isOpen().get()
+                || notifications.filter(NotificationsView::isVisible).isPresent()
                 || connect.filter(model -> model.open().get()).isPresent();
     }
 
@@ -99,6 +103,17 @@ final class ConnectionDialogs extends StackPane {
             labView.ifPresent(getChildren()::add);
         }
         newLab.open();
+    }
+
+    void openNotifications() {
+        notifications.ifPresent(getChildren()::remove);
+        notifications = window.fleet()
+                .notifications()
+                .get()
+                .map(port ->
+                        new NotificationsView(new NotificationsViewModel(port, window.windowThread(), texts.locale())));
+        notifications.ifPresent(getChildren()::add);
+        notifications.ifPresent(NotificationsView::show);
     }
 
     boolean isOffered() {

@@ -27,6 +27,11 @@ record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements F
     }
 
     @Override
+    public void chooseNotifications() {
+        dialogs.openNotifications();
+    }
+
+    @Override
     public void edit(ConnectionSettings settings) {
         dialogs.edit(settings);
     }

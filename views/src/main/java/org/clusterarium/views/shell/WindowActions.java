@@ -163,6 +163,7 @@ final class WindowActions {
         Supplier<Optional<String>> connected = () ->
                 dialogs.current().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.notConnected"));
         registry.add("connect", "Shortcut+N", offered, dialogs::openNew);
+        registry.add("notifications", "", offered, dialogs::openNotifications);
         registry.add("createCluster", "", offered, dialogs::openToCreate);
         registry.add("switchMode", "", connected, dialogs::toggleMode);
         registry.add("disconnect", "", connected, dialogs::disconnect);

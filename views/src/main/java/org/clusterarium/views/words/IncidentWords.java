@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.NodeAddress;
@@ -57,6 +58,29 @@ public final class IncidentWords {
                 .limit(BRIEF)
                 .map(fact -> sentence(incident, fact))
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Such as "orders has an outage." */
+    public String title(Notification news) {
+        String key = switch (news.kind()) {
+            case TEST -> "TEST";
+            case RECOVERED -> news.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
+            case WORSE ->
+                news.state() == HealthState.OUTAGE
+                                && news.incident().refusalMicros().isEmpty()
+                        ? "OUTAGE.now"
+                        : news.state().name();
+        };
+        return texts.get("title." + key, news.deployment(), state(news.state()));
+    }
+
+    /**
+     * Says that a notification did not arrive.
+     *
+     * @param way {@code desktop}, {@code webhook} or {@code command}
+     */
+    public String undelivered(String way, String reason) {
+        return texts.get("undelivered." + way, reason);
     }
 
     /** Such as "Outage". */

@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.session.key.KeyWork;
 import org.clusterarium.app.session.survey.NodeTroubles;
 import org.clusterarium.app.session.survey.SentinelSurvey;
@@ -68,6 +70,9 @@ import org.clusterarium.model.watch.SlotGauge;
  * by itself when nodes return.
  */
 public final class RemoteSession implements Deployment, RemoteConnection, AutoCloseable {
+    /** A window that has not drawn the deployment for so long does not show it. */
+    private static final long HIDDEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final ConnectionSettings settings;
     private final LettuceClusterGateway gateway;
     private final GatewayListeners ears;
@@ -80,6 +85,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final AtomicBoolean askedPermissions = new AtomicBoolean();
     private volatile Optional<List<Permission>> missing = Optional.empty();
     private volatile Optional<EventLog> events = Optional.empty();
+    private volatile Tunnel historyWay = Tunnel.NONE;
+    private volatile long drawnNanos = System.nanoTime() - HIDDEN_NANOS;
     private volatile PastEvents past = PastEvents.NONE;
     private volatile Optional<History> history = Optional.empty();
 
@@ -171,6 +178,26 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         cluster.start();
     }
 
+    /** From now on it asks less and keeps less while no window draws it. Failures are still seen within a second. */
+    public void saveWhileHidden() {
+        cluster.hideWhile(this::isHidden);
+        watch.hideWhile(this::isHidden);
+    }
+
+    private boolean isHidden() {
+        return System.nanoTime() - drawnNanos >= HIDDEN_NANOS
+                && work.filter(SessionWork::isRunning).isEmpty();
+    }
+
+    @Override
+    public void untouched(boolean isUntouched) {
+        boolean wasHidden = isHidden();
+        drawnNanos = System.nanoTime();
+        if (wasHidden) {
+            refresh();
+        }
+    }
+
     /** Keeps what happens from now on, and knows what was kept before. Reads a file. */
     public void keepIn(EventLog log) {
         past = log.read(WallClock.micros());
@@ -182,8 +209,13 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return past;
     }
 
-    /** Where its recorded past is read from now on. */
-    public void offer(History recorded) {
+    /**
+     * Where its recorded past is read from now on.
+     *
+     * @param way to that history; belongs to the session from now on
+     */
+    public void offer(History recorded, Tunnel way) {
+        historyWay = way;
         history = Optional.of(recorded);
     }
 
@@ -343,6 +375,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     @Override
     public void close() {
         work.ifPresent(SessionWork::close);
+        historyWay.close();
         watch.close();
         cluster.close();
         events.ifPresent(log -> log.finish(timeline(), latest()));

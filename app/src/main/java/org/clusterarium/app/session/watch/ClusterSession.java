@@ -3,6 +3,7 @@ package org.clusterarium.app.session.watch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -31,6 +32,11 @@ import org.clusterarium.model.watch.SlotGauge;
 
 /** A cluster that is being watched: a gateway to its nodes, a poller, and the timeline that grows from them. */
 public final class ClusterSession implements Deployment, AutoCloseable {
+    /** Of a deployment that no view shows: some twenty minutes of calm, or the last minute of a failover. The history has the rest. */
+    private static final int HIDDEN_SNAPSHOTS = 240;
+
+    private static final int HIDDEN_MESSAGES = 1_000;
+
     private final Identity identity;
     private final ClusterGateway gateway;
     private final LongSupplier nowMicros;
@@ -47,6 +53,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private volatile Consumer<DeploymentSnapshot> listener = snapshot -> {};
     private volatile Consumer<Boolean> onTouch = isUntouched -> {};
     private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
+    private volatile BooleanSupplier isHidden = () -> false;
     private volatile Supplier<String> name;
 
     /**
@@ -100,6 +107,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
     public void rest(boolean isResting) {
         poller.rest(isResting);
+    }
+
+    /** While this says that no view shows the deployment, it is asked less, and its timeline keeps less. */
+    public void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+        poller.hideWhile(condition);
     }
 
     /** Who tells what the Sentinels say, with every further snapshot. */
@@ -226,7 +239,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     private void publish(DeploymentSnapshot polled) {
-        links.consider(polled);
+        if (isHidden.getAsBoolean()) {
+            links.forget();
+            timeline.shrink(HIDDEN_SNAPSHOTS, HIDDEN_MESSAGES);
+        } else {
+            links.consider(polled);
+        }
         DeploymentSnapshot linked = polled.withLinks(links.latest());
         DeploymentSnapshot snapshot = MonitoredGroups.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE

@@ -47,6 +47,11 @@ final class LinkRounds {
         return latest;
     }
 
+    /** Nothing is asked for a while, and old answers must not look new. */
+    void forget() {
+        latest.clear();
+    }
+
     /** Asks some of the nodes if it is time. Never blocks; one thread at a time. */
     void consider(DeploymentSnapshot snapshot) {
         if (snapshot.timeMicros() - askedMicros < PAUSE_MICROS) {

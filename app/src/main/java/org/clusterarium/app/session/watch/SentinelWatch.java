@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 /** Asks the Sentinels of a deployment again and again what they think, and hears what they publish. Looks for them where none is known. */
 public final class SentinelWatch implements AutoCloseable {
     private static final long PAUSE_MILLIS = 1_000;
+    /** While no view shows the deployment. What Sentinels publish still arrives at once. */
+    private static final long HIDDEN_PAUSE_MILLIS = 10_000;
     /** What a Sentinel publishes is asked for at once, a few at a time. */
     private static final long SHORTEST_PAUSE_MILLIS = 200;
     /** Between two searches: each costs every server a look at its clients. */
@@ -50,6 +53,7 @@ public final class SentinelWatch implements AutoCloseable {
     private final Thread thread;
     private volatile SentinelReports latest = SentinelReports.EMPTY;
     private volatile boolean closed;
+    private volatile BooleanSupplier isHidden = () -> false;
     private volatile Map<NodeId, OrderTrial> trials = Map.of();
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
@@ -89,6 +93,11 @@ public final class SentinelWatch implements AutoCloseable {
         thread.start();
     }
 
+    /** While this says so, Sentinels that tell their news themselves are asked less often. */
+    public void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+    }
+
     /** What they said last; empty while none was found. */
     public SentinelReports latest() {
         return latest;
@@ -99,7 +108,7 @@ public final class SentinelWatch implements AutoCloseable {
         while (!closed) {
             try {
                 tryLook(hasNews);
-                hasNews = news.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) != null;
+                hasNews = awaitNews();
                 if (hasNews) {
                     TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
                 }
@@ -107,6 +116,21 @@ public final class SentinelWatch implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Whether a Sentinel has published something before the next look is due. */
+    private boolean awaitNews() throws InterruptedException {
+        for (long waited = PAUSE_MILLIS;
+                news.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
+                waited += PAUSE_MILLIS) {
+            boolean hearsAll = !heard.isEmpty()
+                    && heard.size() == latest.all().size()
+                    && heard.values().stream().noneMatch(Subscription::isOver);
+            if (waited >= HIDDEN_PAUSE_MILLIS || !hearsAll || !isHidden.getAsBoolean()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The pause follows after a failure, too. */

@@ -13,12 +13,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.session.survey.ReaderContext;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.health.Examination;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
@@ -40,6 +43,11 @@ public final class TopologyPoller implements AutoCloseable {
     /** The first connection to a node takes longer than a question. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
 
+    /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
+    private static final long HIDDEN_MICROS = 10_000_000;
+    /** After a change, polls keep their pace for so long: more changes usually follow. */
+    private static final long UNREST_MICROS = 15_000_000;
+
     private static final int LARGEST_CLUSTER = 1000;
 
     private final NodeReader reader;
@@ -52,11 +60,15 @@ public final class TopologyPoller implements AutoCloseable {
     private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
     private final PollTurns turns = new PollTurns();
     private final OwnViews views = new OwnViews(Map.of());
+    private final Heartbeat heartbeat;
     private final Thread thread;
+    private volatile BooleanSupplier isHidden = () -> false;
     private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private volatile boolean closed;
     private volatile boolean resting;
     private long lastAlarmMicros = Long.MIN_VALUE / 2;
+    private long changeMicros;
+    private long beatMicros;
 
     /**
      * @param plan which nodes to ask, and how often
@@ -70,6 +82,7 @@ public final class TopologyPoller implements AutoCloseable {
             Supplier<Surroundings> surroundings,
             Consumer<DeploymentSnapshot> sink) {
         this.reader = new NodeReader(gateway, nowMicros, new ReaderContext(plan.announced()));
+        this.heartbeat = new Heartbeat(gateway);
         this.plan = plan;
         this.nowMicros = nowMicros;
         this.surroundings = surroundings;
@@ -94,6 +107,11 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
+    /** While this says so and all is calm, polls are rare, and heartbeats tell when one is needed. */
+    void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+    }
+
     /** Ends the polling; returns when the last round is over. */
     @Override
     public void close() {
@@ -107,10 +125,11 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     private void run() {
+        boolean isWanted = true;
         while (!closed) {
             try {
-                tryRound();
-                wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS);
+                tryRound(isWanted);
+                isWanted = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
             } catch (InterruptedException e) {
                 closed = true;
             }
@@ -118,20 +137,50 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     /** The pause follows after a failure, too: one that comes back each time must not make servers answer without end. */
-    private void tryRound() {
+    private void tryRound(boolean isWanted) {
         try {
-            round();
+            if (isWanted || !beats()) {
+                round();
+            }
         } catch (RuntimeException e) {
             LOG.warn("A poll of the cluster failed; the next one follows", e);
         }
     }
 
+    /** Whether a heartbeat was enough. */
+    private boolean beats() {
+        long now = nowMicros.getAsLong();
+        boolean isCalm = isHidden.getAsBoolean()
+                && now - changeMicros >= UNREST_MICROS
+                && now - snapshot.timeMicros() < HIDDEN_MICROS
+                && now >= snapshot.timeMicros()
+                && snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE
+                && snapshot.nodes().values().stream().allMatch(NodeStatus::reachable)
+                && !latest.isEmpty();
+        if (isCalm
+                && heartbeat.isSteady(
+                        List.copyOf(latest.values()), plan.rhythm().patience())) {
+            beatMicros = now;
+            return true;
+        }
+        return false;
+    }
+
     private void round() {
+        if (beatMicros > snapshot.timeMicros() && !closed) {
+            // readers learn until when all was well
+            assemble(beatMicros);
+            sink.accept(snapshot);
+        }
+        DeploymentSnapshot before = snapshot;
         Set<NodeAddress> asked = targets();
         look(plan.rhythm().patience());
         if (!asked.containsAll(targets())) {
             // a node that was only just found is asked before it counts as silent
             look(FIRST_ANSWER);
+        }
+        if (!Examination.isAlike(before, snapshot) || !underWay.isEmpty()) {
+            changeMicros = snapshot.timeMicros();
         }
         if (!closed) {
             sink.accept(snapshot);
@@ -146,12 +195,17 @@ public final class TopologyPoller implements AutoCloseable {
                 .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         underWay.values().removeIf(CompletableFuture::isDone);
+        assemble(nowMicros.getAsLong());
+    }
+
+    private void assemble(long timeMicros) {
         List<NodeObservation> answered = targets().stream()
                 .map(latest::get)
                 .flatMap(observation -> Optional.ofNullable(observation).stream())
+                .map(observation -> observation.aliveAt(beatMicros))
                 .toList();
         List<NodeObservation> seen = plan.lens().apply(answered);
-        snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), nowMicros.getAsLong(), views);
+        snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);
     }
 
     private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {

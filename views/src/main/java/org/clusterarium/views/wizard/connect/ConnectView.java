@@ -131,6 +131,7 @@ public final class ConnectView extends StackPane {
         map.prefRowCountProperty()
                 .bind(viewModel.addressMap().map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
         field("map", map, viewModel.addressMap());
+        field("history", new TextField(), viewModel.history());
         section("save", viewModel.save());
     }
 

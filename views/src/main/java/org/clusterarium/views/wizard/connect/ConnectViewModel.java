@@ -22,6 +22,7 @@ import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
@@ -43,6 +44,7 @@ public final class ConnectViewModel {
     private final StringProperty name = new SimpleStringProperty("");
     private final ObjectProperty<ConnectionLabel> label = new SimpleObjectProperty<>(ConnectionLabel.NONE);
     private final StringProperty group = new SimpleStringProperty("");
+    private final StringProperty history = new SimpleStringProperty("");
     private final StringProperty seeds = new SimpleStringProperty("");
     private final StringProperty user = new SimpleStringProperty("");
     private final StringProperty password = new SimpleStringProperty("");
@@ -245,7 +247,15 @@ public final class ConnectViewModel {
                         sshSettings(),
                         typedMap(),
                         List.of())
-                .with(new Listing(group.get().strip(), true));
+                .with(new Listing(group.get().strip(), true, historySource()));
+    }
+
+    private HistorySource historySource() {
+        HistorySource source = new HistorySource(history.get().strip());
+        if (!source.isValid()) {
+            throw new IllegalArgumentException(texts.get("problem.history"));
+        }
+        return source;
     }
 
     private Secrets secrets() {
@@ -308,6 +318,7 @@ public final class ConnectViewModel {
         trial++;
         edited = "";
         group.set(settings.listing().group());
+        history.set(settings.listing().history().text());
         busy.set(false);
         name.set(settings.name());
         label.set(settings.label());
@@ -372,6 +383,11 @@ public final class ConnectViewModel {
     /** By which the list of all deployments is filtered; may be empty. */
     public StringProperty group() {
         return group;
+    }
+
+    /** As {@link HistorySource} reads it. */
+    public StringProperty history() {
+        return history;
     }
 
     /** Addresses and URIs, separated by spaces or lines. */

@@ -1,0 +1,51 @@
+package org.clusterarium.app.storage;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.clusterarium.model.health.Notifications;
+
+/** Where the window sends notifications. The file is apart from the settings, which users share in bug reports: a webhook often contains a token. */
+public final class ChannelsFile {
+    private final ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private final Path file;
+
+    /** @param settings the settings file, beside which this one lies */
+    public ChannelsFile(Path settings) {
+        file = settings.resolveSibling("notifications.json");
+    }
+
+    /**
+     * The usual ones if there is no file.
+     *
+     * @throws IOException if the file cannot be read
+     */
+    public Notifications.Channels load() throws IOException {
+        if (!Files.exists(file)) {
+            return Notifications.Channels.USUAL;
+        }
+        try {
+            JsonNode json = mapper.readTree(Files.readAllBytes(file));
+            return new Notifications.Channels(
+                    json.path("desktop").asBoolean(true),
+                    json.path("webhook").asText(""),
+                    json.path("command").asText(""));
+        } catch (JsonProcessingException quotesTheFile) {
+            throw new IOException(file + " is no JSON");
+        }
+    }
+
+    /** Only this user can read the file. */
+    public void save(Notifications.Channels channels) throws IOException {
+        AtomicFile.write(
+                file,
+                mapper.writeValueAsBytes(mapper.createObjectNode()
+                        .put("desktop", channels.desktop())
+                        .put("webhook", channels.webhook())
+                        .put("command", channels.command())));
+    }
+}

@@ -1,0 +1,29 @@
+package org.clusterarium.model.health;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
+
+/**
+ * News of a deployment that is worth interrupting a person for.
+ *
+ * @param deployment its name
+ * @param state the one to announce: the worst of an outage, otherwise the present one
+ */
+public record Notification(Kind kind, String deployment, HealthState state, Incident incident) {
+    /** Why it is sent. */
+    public enum Kind {
+        WORSE,
+        RECOVERED,
+        /** The user wants to see whether notifications arrive. */
+        TEST
+    }
+
+    /** @param nowMicros in Unix time */
+    public static Notification test(long nowMicros) {
+        Incident none = new Incident(nowMicros, OptionalLong.of(nowMicros), HealthState.HEALTHY, List.of(), Map.of());
+        return new Notification(Kind.TEST, "", HealthState.HEALTHY, none);
+    }
+}

@@ -1,0 +1,59 @@
+package org.clusterarium.model.health;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
+
+/**
+ * Decides when to notify: once when an incident begins, and once when it ends. The only exception is an incident that becomes an outage after it was
+ * announced as less. Nothing new is announced during maintenance. Pure; not thread-safe.
+ */
+public final class NotificationPolicy {
+    /** A risk that passes sooner is recorded, but not announced. */
+    private static final long RISK_MICROS = 10_000_000;
+    /** With the usual timeouts, a cluster or its Sentinels have decided by then whether a silent master has failed. */
+    private static final long UNKNOWN_MICROS = 35_000_000;
+
+    private record Key(String deployment, long startMicros) {}
+
+    private final Map<Key, HealthState> announced = new HashMap<>();
+
+    /** What to send now. Statuses of each deployment come in order of time. */
+    public List<Notification> next(DeploymentStatus now) {
+        List<Notification> due = new ArrayList<>();
+        for (Incident incident : now.incidents()) {
+            Key key = new Key(now.name(), incident.startMicros());
+            if (incident.endMicros().isPresent()) {
+                if (announced.remove(key) != null && incident.isResolved()) {
+                    due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
+                }
+                continue;
+            }
+            HealthState state = incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
+            boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
+            if (isNews && isDue(incident, state, now)) {
+                announced.put(key, state);
+                due.add(new Notification(Notification.Kind.WORSE, now.name(), state, incident));
+            }
+        }
+        return due;
+    }
+
+    private static boolean isDue(Incident incident, HealthState state, DeploymentStatus now) {
+        long time = now.snapshot().timeMicros();
+        long age = time - incident.startMicros();
+        boolean isPlanned = now.standing().allowance().hasWorkAt(incident.startMicros());
+        if (now.standing().allowance().hasWorkAt(time) || (isPlanned && now.state() == HealthState.HEALTHY)) {
+            return false;
+        }
+        return switch (state) {
+            case OUTAGE -> true;
+            case UNKNOWN -> age >= UNKNOWN_MICROS;
+            case AT_RISK -> age >= RISK_MICROS;
+            case MAINTENANCE, HEALTHY -> false;
+        };
+    }
+}

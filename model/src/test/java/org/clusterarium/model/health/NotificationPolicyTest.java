@@ -1,0 +1,83 @@
+package org.clusterarium.model.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.incident.Incident;
+import org.junit.jupiter.api.Test;
+
+class NotificationPolicyTest {
+    private static final long SECOND = 1_000_000;
+
+    private final NotificationPolicy policy = new NotificationPolicy();
+    private Allowance allowance = Allowance.NONE;
+
+    private static Incident open(HealthState worst) {
+        return new Incident(0, OptionalLong.empty(), worst, List.of(), Map.of());
+    }
+
+    private static Incident over() {
+        return new Incident(0, OptionalLong.of(SECOND), HealthState.OUTAGE, List.of(), Map.of());
+    }
+
+    private List<String> at(int second, HealthState state, Incident incident) {
+        DeploymentSnapshot now = Sample.snapshot(second * SECOND, Sample.healthy());
+        Standing standing =
+                new Standing(new Health(state, List.of(), List.of()), allowance, false, OptionalLong.empty());
+        return policy
+                .next(new DeploymentStatus(
+                        "orders",
+                        standing,
+                        0,
+                        now,
+                        Figures.of(now, Optional.empty()),
+                        List.of(),
+                        List.of(incident),
+                        Optional.of(incident)))
+                .stream()
+                .map(news -> news.kind() + " " + news.state())
+                .toList();
+    }
+
+    @Test
+    void aFailoverIsAnnouncedOnceAndItsEndOnce() {
+        assertThat(at(16, HealthState.UNKNOWN, open(HealthState.UNKNOWN))).isEmpty();
+        assertThat(at(17, HealthState.OUTAGE, open(HealthState.OUTAGE))).containsExactly("WORSE OUTAGE");
+        assertThat(at(60, HealthState.AT_RISK, open(HealthState.OUTAGE))).isEmpty();
+        assertThat(at(90, HealthState.HEALTHY, over())).containsExactly("RECOVERED HEALTHY");
+        assertThat(at(95, HealthState.HEALTHY, over())).isEmpty();
+    }
+
+    @Test
+    void aRiskWaitsAndIsAnnouncedAgainOnlyAsAnOutage() {
+        assertThat(at(5, HealthState.AT_RISK, open(HealthState.AT_RISK))).isEmpty();
+        assertThat(at(10, HealthState.AT_RISK, open(HealthState.AT_RISK))).containsExactly("WORSE AT_RISK");
+        assertThat(at(50, HealthState.UNKNOWN, open(HealthState.UNKNOWN))).isEmpty();
+        assertThat(at(55, HealthState.OUTAGE, open(HealthState.OUTAGE))).containsExactly("WORSE OUTAGE");
+    }
+
+    @Test
+    void maintenanceIsSilentAndWhatOutlastsItIsAnnounced() {
+        allowance = Allowance.NONE.withWorkUntil(100 * SECOND);
+
+        assertThat(at(50, HealthState.OUTAGE, open(HealthState.OUTAGE))).isEmpty();
+        assertThat(at(100, HealthState.OUTAGE, open(HealthState.OUTAGE))).containsExactly("WORSE OUTAGE");
+    }
+
+    @Test
+    void anEndIsOnlyAnnouncedIfItWasSeenAndItsBeginningWasAnnounced() {
+        assertThat(at(9, HealthState.HEALTHY, over())).isEmpty();
+        at(10, HealthState.OUTAGE, open(HealthState.OUTAGE));
+
+        assertThat(at(99, HealthState.HEALTHY, open(HealthState.OUTAGE).interrupted(0)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,110 @@
+package org.clusterarium.views.wizard.connect;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import org.clusterarium.model.health.Notifications;
+import org.clusterarium.views.words.Messages;
+
+/** The dialog that says where notifications go. Belongs to the window's thread. */
+public final class NotificationsViewModel {
+    private final Notifications notifications;
+    private final Executor windowThread;
+    private final Messages texts;
+    private final BooleanProperty desktop = new SimpleBooleanProperty();
+    private final StringProperty webhook = new SimpleStringProperty("");
+    private final StringProperty command = new SimpleStringProperty("");
+    private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
+    private int trial;
+
+    /** @param windowThread runs a task later on the window's thread */
+    public NotificationsViewModel(Notifications notifications, Executor windowThread, Locale language) {
+        this.notifications = notifications;
+        this.windowThread = windowThread;
+        texts = Messages.of(NotificationsViewModel.class, "Notifications", language);
+    }
+
+    /** Opens the dialog with what is in use. */
+    public void show() {
+        Notifications.Channels now = notifications.channels();
+        desktop.set(now.desktop());
+        webhook.set(now.webhook());
+        command.set(now.command());
+        result.set("");
+        open.set(true);
+    }
+
+    void cancel() {
+        trial++;
+        open.set(false);
+    }
+
+    void save() {
+        typed().ifPresent(channels -> {
+            notifications.use(channels);
+            cancel();
+        });
+    }
+
+    /** Sends a test on the ways that are typed, and says what came of it. */
+    void test() {
+        int number = ++trial;
+        typed().ifPresent(channels -> {
+            if (channels.equals(new Notifications.Channels(false, "", ""))) {
+                result.set(texts.get("nowhere"));
+                return;
+            }
+            result.set(texts.get("sending"));
+            notifications
+                    .test(channels)
+                    .thenAcceptAsync(
+                            problems -> {
+                                if (number == trial) {
+                                    result.set(problems.isEmpty() ? texts.get("sent") : String.join("\n", problems));
+                                }
+                            },
+                            windowThread);
+        });
+    }
+
+    private Optional<Notifications.Channels> typed() {
+        Notifications.Channels typed = new Notifications.Channels(
+                desktop.get(), webhook.get().strip(), command.get().strip());
+        result.set(typed.hasUsableWebhook() ? "" : texts.get("badWebhook"));
+        return Optional.of(typed).filter(Notifications.Channels::hasUsableWebhook);
+    }
+
+    String text(String key) {
+        return texts.get(key);
+    }
+
+    public ReadOnlyBooleanProperty open() {
+        return open.getReadOnlyProperty();
+    }
+
+    /** What the last test said, or what is wrong with what is typed. */
+    ReadOnlyStringProperty result() {
+        return result.getReadOnlyProperty();
+    }
+
+    BooleanProperty desktop() {
+        return desktop;
+    }
+
+    StringProperty webhook() {
+        return webhook;
+    }
+
+    StringProperty command() {
+        return command;
+    }
+}
