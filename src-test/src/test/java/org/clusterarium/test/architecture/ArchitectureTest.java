@@ -72,6 +72,7 @@ class ArchitectureTest {
                         ROOT + "model.topology.",
                         ROOT + "model.parse.",
                         ROOT + "model.observe.",
+                        ROOT + "model.serverlog.LogReading",
                         ROOT + "app.session.remote.ConnectionTester",
                         ROOT + "model.plan.CreatePlanner",
                         ROOT + "app.operation.step.Dialect",
