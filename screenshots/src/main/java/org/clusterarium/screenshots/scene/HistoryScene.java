@@ -1,5 +1,6 @@
 package org.clusterarium.screenshots.scene;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,8 +40,15 @@ public final class HistoryScene implements Scene {
     private static final int SECONDS = 15 * 60;
     private static final int WRITES_PER_SECOND = 100;
 
+    /** By seed: a run takes half a minute, and all looks show the same one. */
+    private final Map<Long, Deployment> played = new HashMap<>();
+
     @Override
     public Deployment play(long seed, Locale language) {
+        return played.computeIfAbsent(seed, HistoryScene::play);
+    }
+
+    private static Deployment play(long seed) {
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options(
                 "shop", Scenario.of(LabOptions.DEFAULT, seed).withWrites(WRITES_PER_SECOND)));
         Recorded recorded = new Recorded(lab);
