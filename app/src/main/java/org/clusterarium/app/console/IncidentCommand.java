@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.history.CollectorHistory;
 import org.clusterarium.model.deployment.HistorySource;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,18 +38,19 @@ final class IncidentCommand {
         if (days < 1) {
             throw on.bad("--days needs at least 1.");
         }
-        return on.jobs().tellIncidents(on.request(days, Optional.empty()), on.console());
+        return on.jobs().tellIncidents(on.request(days, Optional.empty(), Optional.empty()), on.console());
     }
 
     @Command(name = "show", description = "Tells a recorded incident from its beginning to its end.")
     static int show(
             @Mixin HistoryArguments on,
+            @Mixin ReportArguments report,
             @Parameters(
                             paramLabel = "ID",
                             defaultValue = IncidentJob.Request.LAST,
                             description = "As incident list shows it (default: the last incident).")
                     String id) {
-        return on.jobs().tellIncidents(on.request(DAYS_KEPT, Optional.of(id)), on.console());
+        return on.jobs().tellIncidents(on.request(DAYS_KEPT, Optional.of(id), report.request()), on.console());
     }
 
     @Command(
@@ -81,12 +83,28 @@ final class IncidentCommand {
                 description = "Show this help message and exit.")
         private boolean help;
 
-        IncidentJob.Request request(int days, Optional<String> id) {
+        IncidentJob.Request request(int days, Optional<String> id, Optional<ReportRequest> report) {
             HistorySource source = new HistorySource(from);
             if (!source.isValid()) {
                 throw bad("--from needs http://HOST:PORT or ssh://USER@HOST, without a password.");
             }
-            return new IncidentJob.Request(source, deployment, Duration.ofDays(days), id);
+            return new IncidentJob.Request(source, deployment, Duration.ofDays(days), id, report);
+        }
+    }
+
+    /** Whether a report is saved, and how. */
+    static final class ReportArguments {
+        @Option(
+                names = "--out",
+                paramLabel = "FILE",
+                description = "Save a report with charts and a replay: HTML, or Markdown if FILE ends in .md.")
+        private Optional<Path> out = Optional.empty();
+
+        @ArgGroup
+        private final NameChoice names = new NameChoice();
+
+        Optional<ReportRequest> request() {
+            return out.map(file -> new ReportRequest(file, names.decided()));
         }
     }
 

@@ -35,8 +35,14 @@ public final class IncidentJob {
      * @param deployment empty for all
      * @param period before now
      * @param id of the one to tell, or {@link #LAST}; empty to list all
+     * @param report about that incident; empty if none shall be saved
      */
-    public record Request(HistorySource source, Optional<String> deployment, Duration period, Optional<String> id) {
+    public record Request(
+            HistorySource source,
+            Optional<String> deployment,
+            Duration period,
+            Optional<String> id,
+            Optional<ReportRequest> report) {
         static final String LAST = "last";
     }
 
@@ -54,7 +60,9 @@ public final class IncidentJob {
             History history =
                     request.source().isLocal() ? local : new CollectorHistory(request.source(), tunnel, List::of);
             List<Map.Entry<String, Incident>> found = read(history, request);
-            return request.id().isPresent() ? show(found, request.id().get()) : list(found, request.period());
+            return request.id().isPresent()
+                    ? show(found, request.id().get(), request.report(), history)
+                    : list(found, request.period());
         } catch (IOException e) {
             return console.failed(String.valueOf(e.getMessage()));
         }
@@ -97,7 +105,9 @@ public final class IncidentJob {
         return 0;
     }
 
-    private int show(List<Map.Entry<String, Incident>> found, String id) {
+    private int show(
+            List<Map.Entry<String, Incident>> found, String id, Optional<ReportRequest> report, History history)
+            throws IOException {
         List<Map.Entry<String, Incident>> named = id.equals(Request.LAST)
                 ? found.stream().limit(1).toList()
                 : found.stream()
@@ -109,8 +119,17 @@ public final class IncidentJob {
                             ? "No incident was recorded."
                             : "There is no incident " + id + ". clusterarium incident list shows the ids."));
         }
+        if (report.isPresent() && named.size() > 1) {
+            return console.failed("Several deployments have this incident. Choose one with --deployment.");
+        } else if (report.isPresent()) {
+            report.get()
+                    .save(history, named.getFirst().getKey(), named.getFirst().getValue(), WallClock.micros());
+        }
         // one host may fail for several deployments in the same second
-        console.tell(() -> IncidentDocument.of(named, words), () -> named.forEach(this::print));
+        console.tell(() -> IncidentDocument.of(named, words), () -> {
+            named.forEach(this::print);
+            report.ifPresent(saved -> console.out().println("Saved as " + saved.file() + "."));
+        });
         return 0;
     }
 

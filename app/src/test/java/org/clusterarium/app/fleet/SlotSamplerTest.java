@@ -1,8 +1,15 @@
 package org.clusterarium.app.fleet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.session.remote.Connector;
@@ -10,21 +17,14 @@ import org.clusterarium.app.session.remote.RemoteSession;
 import org.clusterarium.app.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import org.clusterarium.model.history.Period;
-import org.clusterarium.model.history.SlotSample;
 import org.junit.jupiter.api.Test;
 
 class SlotSamplerTest {
@@ -57,11 +57,19 @@ class SlotSamplerTest {
     void aCountFindsEachKeyInItsRange() throws LabStartException {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 0, 0, 15_000))) {
             ConnectionSettings settings = ConnectionSettings.to("shop", lab.seeds());
-            try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
-                Eventually.isTrue("the cluster is up", () -> session.latest().health().ok() && session.latest().topology().coveredSlots().size() == HashSlot.COUNT);
+            try (RemoteSession session =
+                    Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
+                Eventually.isTrue(
+                        "the cluster is up",
+                        () -> session.latest().health().ok()
+                                && session.latest().topology().coveredSlots().size() == HashSlot.COUNT);
                 // the slot of "foo"
                 int slot = 12_182;
-                NodeAddress owner = session.latest().topology().masters().stream().filter(node -> node.slots().contains(slot)).findFirst().orElseThrow().address();
+                NodeAddress owner = session.latest().topology().masters().stream()
+                        .filter(node -> node.slots().contains(slot))
+                        .findFirst()
+                        .orElseThrow()
+                        .address();
                 try (Socket client = new Socket(owner.host(), owner.port())) {
                     client.getOutputStream().write("SET foo 1\r\n".getBytes(StandardCharsets.US_ASCII));
                     assertThat(client.getInputStream().read()).isEqualTo('+');
@@ -69,7 +77,8 @@ class SlotSamplerTest {
                     throw new UncheckedIOException(e);
                 }
 
-                assertThat(session.countSlots().keys()).isEqualTo(SlotSample.of(0, one -> one == slot ? 1 : 0).keys());
+                assertThat(session.countSlots().keys())
+                        .isEqualTo(SlotSample.of(0, one -> one == slot ? 1 : 0).keys());
             }
         }
     }

@@ -7,10 +7,20 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
+import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.session.survey.WallClock;
 import org.clusterarium.app.storage.RecordingStore;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +40,41 @@ class IncidentCommandTest {
     @BeforeEach
     void useOwnFolders() {
         commands = new Commands(folder.resolve("settings"));
+    }
+
+    @Test
+    void aRecordedIncidentIsSavedAsAReportOnceTheNamesAreDecided() throws IOException {
+        long start = WallClock.micros() - 60_000_000;
+        NodeId master = new NodeId("a".repeat(NodeId.LENGTH));
+        try (HistoryStore store =
+                new HistoryStore(folder.resolve("settings/state/history/history.sqlite"), Clock.systemUTC())) {
+            store.put(
+                    "shop",
+                    new Incident(
+                            start,
+                            OptionalLong.empty(),
+                            HealthState.OUTAGE,
+                            List.of(new IncidentFact.MasterFailed(start, master)),
+                            Map.of(master, NodeAddress.of("billing-db", 7000))));
+        }
+        Path page = folder.resolve("night.html");
+        Path text = folder.resolve("night.md");
+
+        assertThat(commands.execute("incident", "show", "--out", page.toString()))
+                .isOne();
+        assertThat(commands.err()).contains("billing-db", "--replace-names");
+        assertThat(page).doesNotExist();
+
+        assertThat(commands.execute("incident", "show", "--out", page.toString(), "--replace-names"))
+                .as(commands.said())
+                .isZero();
+        assertThat(page)
+                .content()
+                .contains("<td>Master host01:7000 failed.</td>", "The state before the incident was not recorded.")
+                .doesNotContain("billing", "shop");
+        assertThat(commands.execute("incident", "show", "--out", text.toString(), "--keep-names"))
+                .isZero();
+        assertThat(text).content().startsWith("# Report on shop").contains("| Master billing-db:7000 failed. |");
     }
 
     @Test
