@@ -79,7 +79,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                             Scenario.of(options, seed),
                             Optional.empty());
                 } else {
-                    run(name, options, texts);
+                    run(name, options, texts, wanted.title().isEmpty());
                 }
             } catch (LabStartException | RuntimeException e) {
                 running.tell(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
@@ -94,11 +94,14 @@ public final class OwnLabs implements Labs, AutoCloseable {
         return texts.get(options.isFormed() ? "lab.cluster" : "lab.servers", options.nodes(), options.hosts());
     }
 
-    private void run(Function<Messages, String> name, LabOptions options, Messages texts) throws LabStartException {
-        LabSession session = FreePorts.start(
-                name.apply(texts),
-                options,
-                port -> running.tell(texts.get("ports.other", "" + options.basePort(), "" + port)));
+    /** @param tellsPorts false for a lesson: its commands show the ports, and a notice would cover it */
+    private void run(Function<Messages, String> name, LabOptions options, Messages texts, boolean tellsPorts)
+            throws LabStartException {
+        LabSession session = FreePorts.start(name.apply(texts), options, port -> {
+            if (tellsPorts) {
+                running.tell(texts.get("ports.other", "" + options.basePort(), "" + port));
+            }
+        });
         session.cluster().callIt(() -> name.apply(running.texts()));
         // until then there is nothing to see
         session.cluster().onceSeen(() -> running.show(session.cluster(), session::close));

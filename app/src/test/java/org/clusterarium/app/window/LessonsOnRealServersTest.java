@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Experiment;
@@ -22,8 +22,11 @@ import org.clusterarium.views.lesson.Lesson;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,18 +38,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("servers")
 class LessonsOnRealServersTest extends LessonClaims {
-    /** Timeouts of two seconds need a processor that is not too busy. */
-    private static final Semaphore AT_ONCE = new Semaphore(3);
     /** The real redis-cli moves slots one by one. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final TestServer server;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS, factory = InMemory.class)
     private Path folder;
 
     LessonsOnRealServersTest(TestServer server) {
         this.server = server;
+    }
+
+    /** Servers wait for the disk after each slot that moves, and a busy disk looks like a dead host. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "clusterarium-lesson");
+        }
     }
 
     static List<TestServer> servers() {
@@ -70,7 +79,6 @@ class LessonsOnRealServersTest extends LessonClaims {
                 .filter(Experiment.Do.class::isInstance)
                 .map(step -> ((Experiment.Do) step).fault())
                 .toList();
-        AT_ONCE.acquireUninterruptibly();
         try (RealLab lab = new RealLab(server, options, faults, folder)) {
             lab.form();
             try (RealLabWatch watch = new RealLabWatch(lab, options.masterNames())) {
@@ -87,8 +95,6 @@ class LessonsOnRealServersTest extends LessonClaims {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            AT_ONCE.release();
         }
     }
 

@@ -151,6 +151,7 @@ final class RealLab implements Lab, AutoCloseable {
                     .map(master -> ask(master, "cluster", "myid"))
                     .ifPresent(master -> await(node, "OK", "cluster", "replicate", master));
         }
+        seeds().forEach(node -> await(node, "cluster_state:ok", "cluster", "info"));
     }
 
     private NodeAddress startClusterNode(Candidate node) throws IOException {

@@ -50,8 +50,8 @@ public final class FaultLines {
                 + units;
     }
 
-    /** The shortest line that says all of a fault. */
-    static String write(Fault fault) {
+    /** The shortest line that says all of a fault; not for those of one node. */
+    public static String write(Fault fault) {
         List<FaultLine> lines = FaultLine.of(fault.getClass());
         return lines.stream()
                 .filter(line -> line.read(FaultLine.words(line.write(fault))).equals(Optional.of(new Do(fault))))
@@ -61,7 +61,7 @@ public final class FaultLines {
     }
 
     /** The same for a fault of one node, which is named by its place. */
-    static String write(Fault.OfNode fault, String host, int number) {
+    public static String write(Fault.OfNode fault, String host, int number) {
         return FaultLine.of(fault.getClass()).getFirst().verb() + " " + host + " node " + number;
     }
 

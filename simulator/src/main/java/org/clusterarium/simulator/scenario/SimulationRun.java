@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.FaultLines;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.engine.CoreFactory;
@@ -77,7 +79,7 @@ public final class SimulationRun {
     /**
      * Runs a simulation to its end.
      *
-     * @param progress gets a line per phase
+     * @param progress gets a line per phase and per fault
      */
     public static SimulationVerdict run(SimulationOptions options, Consumer<String> progress) {
         return run(options, progress, List.of());
@@ -113,7 +115,7 @@ public final class SimulationRun {
         try {
             failure = phases(plan);
         } catch (InvariantViolation violation) {
-            failure = Optional.of("at " + elapsed() + ": " + violation.getMessage());
+            failure = Optional.of("at " + elapsed(0) + ": " + violation.getMessage());
             violated = Optional.of(violation.invariant());
         }
         SimulationVerdict.Work work = new SimulationVerdict.Work(
@@ -131,7 +133,9 @@ public final class SimulationRun {
         }
         report("cluster formed; faults for " + options.durationSeconds() + " s");
         long timeoutMicros = options.nodeTimeoutMillis() * 1_000;
-        injector.schedule(plan.get());
+        ChaosPlan faults = plan.get();
+        faults.steps().forEach(step -> step.faults().forEach(fault -> report(step.atMicros(), line(fault))));
+        injector.schedule(faults);
         simulation.runFor(options.durationSeconds() * SECOND);
         report("healing, " + failovers.failovers().size() + " promotions so far");
         injector.healAll();
@@ -144,15 +148,33 @@ public final class SimulationRun {
         return Optional.empty();
     }
 
-    private void report(String line) {
-        progress.accept(elapsed() + "  " + line);
+    /** As an experiment says it. */
+    private String line(Fault fault) {
+        if (!(fault instanceof Fault.OfNode ofNode)) {
+            return FaultLines.write(fault);
+        }
+        return simulation.hosts().stream()
+                .flatMap(host -> host.nodes().stream()
+                        .filter(node -> node.id().equals(Optional.of(ofNode.node())))
+                        .map(node -> FaultLines.write(
+                                ofNode, host.name(), host.nodes().indexOf(node) + 1)))
+                .findFirst()
+                .orElseGet(fault::toString);
     }
 
-    private String elapsed() {
+    private void report(String line) {
+        report(0, line);
+    }
+
+    private void report(long inMicros, String line) {
+        progress.accept(elapsed(inMicros) + "  " + line);
+    }
+
+    private String elapsed(long moreMicros) {
         return String.format(
                 java.util.Locale.ROOT,
                 "%.3f s",
-                (simulation.nowMicros() - VirtualClock.START_MICROS) / (double) SECOND);
+                (simulation.nowMicros() + moreMicros - VirtualClock.START_MICROS) / (double) SECOND);
     }
 
     /** Notes every promotion and how long after the fault it came. */

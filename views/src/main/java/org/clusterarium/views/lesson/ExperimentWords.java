@@ -3,8 +3,11 @@ package org.clusterarium.views.lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
@@ -43,6 +46,16 @@ public final class ExperimentWords {
                 ? texts.get("waits.step", run.done() + 1, experiment.steps().size())
                 : run.waitsFor().map(this::waitsFor).orElse("");
         return texts.get("running") + " " + step;
+    }
+
+    /** What was done to hosts and the network so far; empty if nothing was. */
+    String faults(Experiment experiment, ExperimentRun run) {
+        FaultWords words = new FaultWords(texts.locale());
+        return experiment.steps().stream()
+                .limit(run.done())
+                .filter(Experiment.Do.class::isInstance)
+                .map(step -> words.done(((Experiment.Do) step).fault(), NodeId::shortForm))
+                .collect(Collectors.joining(" · "));
     }
 
     private String waitsFor(Experiment.Step step) {

@@ -48,7 +48,11 @@ public final class LessonCatalog {
     }
 
     /** The lesson that a course takes next; empty after the last one, and after a lesson from elsewhere. */
-    static Optional<Lesson> after(Lesson given, Locale language) {
+    static Optional<Lesson> after(Lesson given) {
+        return after(given, Locale.ENGLISH).or(() -> after(given, Locale.SIMPLIFIED_CHINESE));
+    }
+
+    private static Optional<Lesson> after(Lesson given, Locale language) {
         int next = IDS.stream().map(id -> lesson(id, language)).toList().indexOf(given) + 1;
         return next == 0 || next == IDS.size() ? Optional.empty() : Optional.of(lesson(IDS.get(next), language));
     }

@@ -132,7 +132,7 @@ public final class LessonView extends VBox {
         blocks.getStyleClass().add("lesson-blocks");
         shown(page).forEach(block -> blocks.getChildren().add(view(block)));
         if (number == all) {
-            LessonCatalog.after(given.get(), texts.locale()).ifPresent(following -> {
+            LessonCatalog.after(given.get()).ifPresent(following -> {
                 Button go = button("following", () -> viewModel.open(following));
                 go.setText(texts.get("following", following.title()));
                 blocks.getChildren().add(go);
@@ -224,6 +224,9 @@ public final class LessonView extends VBox {
                                             typed.get(i).line(), typed.get(i).output())
                                     : TypedView.line(commands.get(i), ""));
         }
+        run.map(begun -> new ExperimentWords(texts.locale()).faults(experiment, begun))
+                .filter(done -> !done.isEmpty())
+                .ifPresent(done -> box.getChildren().add(line(done)));
         if (run.isEmpty()) {
             Button begin = button("begin", () -> {
                 // this button goes away; from the next one the space bar would not pause

@@ -156,6 +156,7 @@ public final class LessonViewModel {
     public void startAgain() {
         endLab();
         runs.clear();
+        problem.set("");
         page.set(0);
         startLab();
         changed();
@@ -316,12 +317,15 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** The next step of a presentation: the experiment of the page, and then the next page. */
+    /** The next step of a presentation: the experiment of the page, then the next page, and after the last page the next lesson. */
     public void goOn() {
         Optional<Experiment> next = lesson.get()
                 .flatMap(given -> current().experiment())
                 .filter(experiment -> isReady() && run(experiment).isEmpty());
-        next.ifPresentOrElse(this::begin, () -> turn(1));
+        Optional<Lesson> following = lesson.get()
+                .filter(given -> page.get() == given.pages().size() - 1)
+                .flatMap(LessonCatalog::after);
+        next.ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
     }
 
     /** What was done stays; the experiment can be made again. */

@@ -15,6 +15,9 @@ public final class ParticlePositions {
     /** Shortest time for which a message is drawn between its ends, in microseconds. */
     public static final long MIN_FLIGHT_MICROS = 600_000;
 
+    /** The same on a line that a fault has slowed: its true delay would be too short to see. */
+    static final long SLOW_FLIGHT_MICROS = 3 * MIN_FLIGHT_MICROS;
+
     /** A lost message stops after this time, in microseconds … */
     static final long LOSS_MICROS = 330_000;
     /** … and takes this long to vanish. */
@@ -38,6 +41,11 @@ public final class ParticlePositions {
 
     /** The particle of a message, empty before it was sent, after it arrived and after it died. */
     public static Optional<Particle> at(BusTraffic message, long nowMicros) {
+        return at(message, nowMicros, MIN_FLIGHT_MICROS);
+    }
+
+    /** The same with another shortest time, less than {@link #MAX_SHOWN_MICROS}. */
+    static Optional<Particle> at(BusTraffic message, long nowMicros, long leastMicros) {
         long delay = message.evidence() == Evidence.INFERRED ? INFERRED_DELAY_MICROS : 0;
         long age = nowMicros - message.timeMicros() - delay;
         if (age < 0 || age >= MAX_SHOWN_MICROS) {
@@ -47,8 +55,8 @@ public final class ParticlePositions {
             return lost(message, age);
         }
         return message.receivedMicros().isPresent()
-                ? arriving(message, age, message.receivedMicros().getAsLong())
-                : Optional.of(particle(message, Math.min(WAIT_PROGRESS, ease(age, MIN_FLIGHT_MICROS)), 0));
+                ? arriving(message, age, message.receivedMicros().getAsLong(), leastMicros)
+                : Optional.of(particle(message, Math.min(WAIT_PROGRESS, ease(age, leastMicros)), 0));
     }
 
     /** A message at one of its ends, because time stands there. */
@@ -56,8 +64,8 @@ public final class ParticlePositions {
         return particle(message, message.timeMicros() == nowMicros ? JUST_SENT : JUST_THERE, 0);
     }
 
-    private static Optional<Particle> arriving(BusTraffic message, long age, long receivedMicros) {
-        long flight = Math.max(MIN_FLIGHT_MICROS, receivedMicros - message.timeMicros());
+    private static Optional<Particle> arriving(BusTraffic message, long age, long receivedMicros, long leastMicros) {
+        long flight = Math.max(leastMicros, receivedMicros - message.timeMicros());
         return age >= flight ? Optional.empty() : Optional.of(particle(message, ease(age, flight), 0));
     }
 

@@ -252,6 +252,9 @@ public final class TopologyView extends StackPane implements FrameView {
         Optional<NodeId> node = frame.layout()
                 .nodeAt(event.getX(), event.getY())
                 .map(hit -> hit.node().id());
+        if (node.isEmpty() && showMessage(event)) {
+            return;
+        }
         viewModel.selection().node().set(node);
         viewModel
                 .selection()
@@ -265,6 +268,22 @@ public final class TopologyView extends StackPane implements FrameView {
         if (event.getClickCount() == 2) {
             node.ifPresent(onOpen);
         }
+    }
+
+    /** Returns whether a message was clicked. */
+    private boolean showMessage(MouseEvent event) {
+        Optional<String> told = viewModel
+                .moment()
+                .timeline()
+                .flatMap(timeline -> new MessageWords(messages).at(frame, timeline, event.getX(), event.getY()));
+        told.map(Tooltip::new).ifPresent(card -> {
+            card.setId("message-card");
+            card.setAutoHide(true);
+            card.setConsumeAutoHidingEvents(false);
+            card.setStyle("-fx-font-size: " + 13 * frame.layout().zoom() + "px;");
+            card.show(canvas.getScene().getWindow(), event.getScreenX(), event.getScreenY());
+        });
+        return told.isPresent();
     }
 
     private void key(KeyEvent event) {

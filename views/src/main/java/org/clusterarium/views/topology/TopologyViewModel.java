@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -20,6 +21,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.SlotMove;
@@ -64,6 +66,9 @@ public final class TopologyViewModel {
     private List<Replication> replications = List.of();
     private LastingFaults faults = LastingFaults.NONE;
     private Set<Set<NodeId>> strangers = Set.of();
+    /** Nodes on hosts whose messages are delayed. */
+    private Set<NodeId> slowed = Set.of();
+
     private RateKey rateKey = new RateKey(-1, -1);
     private TrafficRate rate = TrafficRate.NONE;
 
@@ -242,6 +247,10 @@ public final class TopologyViewModel {
                         .orElse(key.snapshot()));
         faults = timeline.map(known -> LastingFaults.at(known, key.snapshot().timeMicros()))
                 .orElse(LastingFaults.NONE);
+        slowed = key.snapshot().hosts().stream()
+                .filter(host -> faults.of(host.host().name()).stream().anyMatch(Fault.SlowLine.class::isInstance))
+                .flatMap(host -> host.nodes().stream())
+                .collect(Collectors.toSet());
         strangers = layout.nodes().size() > MANY_NODES ? Set.of() : strangers(key.snapshot());
         layoutKey = key;
     }
@@ -276,10 +285,12 @@ public final class TopologyViewModel {
         return strangers;
     }
 
-    private static List<Particle> particles(List<BusTraffic> shown, long now) {
+    private List<Particle> particles(List<BusTraffic> shown, long now) {
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : shown) {
-            ParticlePositions.at(message, now).ifPresent(particles::add);
+            boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
+            long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : ParticlePositions.MIN_FLIGHT_MICROS;
+            ParticlePositions.at(message, now, least).ifPresent(particles::add);
         }
         return List.copyOf(particles);
     }

@@ -124,6 +124,26 @@ class LessonViewModelTest {
     }
 
     @Test
+    void theNextLessonIsOneKeyAway() {
+        lesson.open(LessonCatalog.lesson("a-host-dies", Locale.SIMPLIFIED_CHINESE));
+        lesson.turn(9);
+
+        lesson.goOn();
+
+        assertThat(lesson.lesson().get()).contains(LessonCatalog.lesson("how-long", Locale.SIMPLIFIED_CHINESE));
+    }
+
+    @Test
+    void anOldErrorIsGoneAfterANewStart() {
+        lesson.open(given());
+        lesson.tell("There is no node 3 in this lab");
+
+        lesson.startAgain();
+
+        assertThat(lesson.problem().get()).isEmpty();
+    }
+
+    @Test
     void aLessonGoesOnInAnotherLanguage() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
 class TopologyViewModelTest {
@@ -65,6 +68,26 @@ class TopologyViewModelTest {
         assertThat(kinds(asking)).contains(MessageKind.AUTH_REQUEST).doesNotContain(MessageKind.PING);
         assertThat(kinds(answering)).contains(MessageKind.AUTH_ACK);
         assertThat(answering.telling()).isEqualTo(TopologyFrame.Telling.MEANING);
+    }
+
+    @Test
+    void aClickOnAMessageTellsWhatItIs() {
+        topology.presented().set(true);
+        TopologyFrame frame = frameAt(SampleDeployment.ELECTION + 100_000);
+        Particle request = frame.particles().stream()
+                .filter(one -> one.kind() == MessageKind.AUTH_REQUEST)
+                .findFirst()
+                .orElseThrow();
+        Curve lane = new TopologyLinks(frame.layout())
+                .lane(
+                        frame.layout().nodes().get(request.from()),
+                        frame.layout().nodes().get(request.to()));
+        MessageWords words = new MessageWords(Messages.of(TopologyView.class, "Topology", Locale.ENGLISH));
+        Timeline timeline = topology.moment().timeline().orElseThrow();
+
+        assertThat(words.at(frame, timeline, lane.xAt(request.progress()) + 3, lane.yAt(request.progress())))
+                .hasValueSatisfying(told -> assertThat(told).contains("01:6382 →", "asks the masters", "bytes"));
+        assertThat(words.at(frame, timeline, 1, 1)).isEmpty();
     }
 
     private static List<MessageKind> kinds(TopologyFrame frame) {
