@@ -54,6 +54,9 @@ public final class ProbeWorkload implements AutoCloseable {
     private long startedNanos;
     private long sent;
     private long refreshedMicros;
+    /** A server of a young cluster may have named only some masters. */
+    private boolean hasMissedSlots;
+
     private volatile boolean paused;
     private volatile boolean resting;
     private Future<?> next = CompletableFuture.completedFuture(null);
@@ -192,6 +195,7 @@ public final class ProbeWorkload implements AutoCloseable {
     private void write(int slot, long number) {
         String owner = client.owner(slot);
         if (owner == null) {
+            hasMissedSlots = true;
             return;
         }
         long sentMicros = nowMicros.getAsLong();
@@ -225,11 +229,12 @@ public final class ProbeWorkload implements AutoCloseable {
 
     private void refreshRoutes() {
         long now = nowMicros.getAsLong();
-        boolean unknown = client.owner(0) == null;
+        boolean unknown = hasMissedSlots || client.owner(0) == null;
         if (now - refreshedMicros < REFRESH_MICROS || !(unknown || client.isOutdated())) {
             return;
         }
         refreshedMicros = now;
+        hasMissedSlots = false;
         client.learn();
     }
 

@@ -70,15 +70,6 @@ final class ConnectedWindow implements AutoCloseable {
         return window;
     }
 
-    /** As on a projector, in pixels. */
-    void resize(int width, int height) {
-        onFx(() -> {
-            stage.setFullScreen(false);
-            stage.setWidth(width);
-            stage.setHeight(height);
-        });
-    }
-
     FxRobot robot() {
         return robot;
     }

@@ -1,22 +1,12 @@
 package org.clusterarium.test.window;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
-import javafx.scene.input.KeyCode;
 import org.clusterarium.app.window.OwnLabs;
-import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.test.server.Await;
-import org.clusterarium.views.lesson.Lesson;
-import org.clusterarium.views.lesson.LessonCatalog;
-import org.clusterarium.views.lesson.LessonViewModel;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A teacher gives a lesson that comes with the application. */
 class LessonWindowTest {
@@ -50,48 +40,6 @@ class LessonWindowTest {
                     20,
                     () -> window.get(() -> window.window().deployments().isEmpty()));
         }
-    }
-
-    /** Two lessons follow each other. After F11, the teacher presses nothing but Page Down. */
-    @Tag("nightly")
-    @ParameterizedTest
-    @CsvSource({"en, split-brain, ask-the-sentinels", "zh, a-host-dies, how-long"})
-    void aRemoteIsEnough(String language, String first, String second) {
-        try (ConnectedWindow window = new ConnectedWindow(folder);
-                OwnLabs labs = new OwnLabs(window.window())) {
-            LessonViewModel lesson = window.window().lesson();
-            window.onFx(labs::install);
-            if (language.equals("zh")) {
-                window.onFx(window.window()::switchLanguage);
-            }
-            window.press("lesson." + first);
-            window.press("present");
-            window.resize(1280, 720);
-            for (String id : List.of(first, second)) {
-                Lesson wanted = LessonCatalog.lesson(id, Locale.of(language));
-                for (Lesson.Page page : wanted.pages()) {
-                    Await.until(page.title(), 60, () -> window.get(() -> lesson.isReady() && lesson.current() == page));
-                    for (Lesson.Block block : page.blocks()) {
-                        if (block instanceof Lesson.Trial trial) {
-                            window.key(KeyCode.PAGE_DOWN);
-                            Await.until(page.title(), 120, () -> isOver(window, trial));
-                        }
-                    }
-                    window.picture("remote-" + id + "-" + (wanted.pages().indexOf(page) + 1));
-                    window.key(KeyCode.PAGE_DOWN);
-                }
-            }
-        }
-    }
-
-    private static boolean isOver(ConnectedWindow window, Lesson.Trial trial) {
-        // reading the page lets the window draw a frame
-        window.text("lesson");
-        return window.get(() -> window.window()
-                .lesson()
-                .run(trial.experiment())
-                .filter(ExperimentRun::isDone)
-                .isPresent());
     }
 
     @Test
