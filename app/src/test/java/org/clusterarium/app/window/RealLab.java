@@ -277,11 +277,14 @@ final class RealLab implements Lab, AutoCloseable {
     }
 
     private void signal(Fault.OfProcesses fault) throws IOException {
-        for (RealProcess target : new ProcessFaults<>(hosts(), all).targets(fault)) {
+        List<RealProcess> targets = new ProcessFaults<>(hosts(), all).targets(fault);
+        if (fault instanceof Fault.KillHost killed) {
+            // both at once: while a process ends, its delayed data would still arrive
+            targets.forEach(RealProcess::strike);
+            network.ifPresent(lines -> lines.dropFrom(host(killed.host()).address()));
+        }
+        for (RealProcess target : targets) {
             ProcessFaults.carryOut(fault.change(), target);
-            if (fault instanceof Fault.KillHost) {
-                network.ifPresent(lines -> lines.dropFrom(target.host().address()));
-            }
         }
         if (fault instanceof Fault.HealAll) {
             network.ifPresent(lines -> lines.delay(0));

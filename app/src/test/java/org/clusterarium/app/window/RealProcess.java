@@ -69,6 +69,11 @@ final class RealProcess implements FaultTarget<IOException> {
         return isPaused ? ProcessState.PAUSED : ProcessState.RUNNING;
     }
 
+    /** Sends SIGKILL, and does not wait. */
+    void strike() {
+        process.destroyForcibly();
+    }
+
     @Override
     public void kill() {
         process.destroyForcibly().onExit().join();
