@@ -77,7 +77,7 @@ class AccessibilityTest {
                 window.press("language");
             }
         }
-        faults.forEach((fault, place) -> System.out.println(place + ": " + fault));
+
         assertThat(faults).isEmpty();
     }
 
@@ -148,7 +148,8 @@ class AccessibilityTest {
         window.onFx(() -> {
             Parent root = (Parent) window.find("#window").getFirst();
             Stream.concat(SilentControls.in(root).stream(), CutTexts.in(root).stream())
-                    .forEach(fault -> faults.putIfAbsent(fault, part + place));
+                    .filter(fault -> faults.putIfAbsent(fault, part + place) == null)
+                    .forEach(fault -> System.out.println(part + place + ": " + fault));
         });
         if (System.getProperty("pictures") != null) {
             window.picture("access-" + part + place);

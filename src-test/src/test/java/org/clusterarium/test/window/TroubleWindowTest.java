@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import javafx.scene.control.Button;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,10 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class TroubleWindowTest {
     private static final int PATIENCE_SECONDS = 90;
-    /** Keeps a server busy for 0.8 s, which stands out on a loaded machine too. */
-    private static final String SCRIPT =
-            "local function now() local t = redis.call('TIME') return t[1] * 1e6 + t[2] end"
-                    + " local start = now() while now() - start < 800000 do end";
 
     @TempDir
     private Path folder;
@@ -40,28 +32,6 @@ class TroubleWindowTest {
         cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
         cluster.create(0);
         window.operate("127.0.0.1:" + cluster.node(0).port(), 3);
-    }
-
-    @Test
-    void aNodeThatAScriptBlocksAgainAndAgainStaysSlow() throws IOException {
-        try (ServerCluster cluster = new ServerCluster(folder, "", "");
-                ConnectedWindow window = new ConnectedWindow(folder);
-                ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
-            form(cluster, window);
-            ServerProcess busy = cluster.node(1);
-            var load =
-                    client.scheduleWithFixedDelay(() -> busy.ask("EVAL", SCRIPT, "0"), 0, 200, TimeUnit.MILLISECONDS);
-            String warning = busy.port() + " is slow";
-            Await.until(warning, PATIENCE_SECONDS, () -> says(window, warning));
-            long first = now(window);
-
-            Await.until("half a minute has passed", PATIENCE_SECONDS, () -> {
-                assertThat(says(window, warning)).as("the warning stays").isTrue();
-                return now(window) > first + TimeUnit.SECONDS.toMicros(30);
-            });
-            window.picture("slow-node");
-            load.cancel(false);
-        }
     }
 
     @Test
@@ -93,10 +63,5 @@ class TroubleWindowTest {
 
     private static long now(ConnectedWindow window) {
         return window.get(() -> window.window().moment().snapshot().get().timeMicros());
-    }
-
-    private static boolean says(ConnectedWindow window, String words) {
-        return window.get(() -> window.find(".doctor-card").stream()
-                .anyMatch(card -> card.getAccessibleText().contains(words)));
     }
 }

@@ -205,8 +205,10 @@ final class FleetTable extends TableView<FleetRow> {
         @Override
         protected void updateItem(@Nullable FleetRow row, boolean empty) {
             super.updateItem(row, empty);
-            setGraphic(row == null ? null : content.apply(row));
-            setAccessibleText(row == null ? null : Spoken.words(getGraphic()));
+            Node made = row == null ? null : content.apply(row);
+            String words = made == null ? "" : Spoken.words(made);
+            setGraphic(words.isEmpty() ? null : made);
+            setAccessibleText(words);
         }
 
         /** A row asks without a width. Wrapped text would then take a line for each letter, and one outage would fill the page. */

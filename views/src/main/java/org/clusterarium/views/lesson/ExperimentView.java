@@ -17,6 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 
 /** The page of experiments: what can be done with a text, the text, and what came of it. */
@@ -47,6 +48,7 @@ public final class ExperimentView extends VBox {
                 .add(Objects.requireNonNull(ExperimentView.class.getResource("Lesson.css"))
                         .toExternalForm());
         area.setId("experiment-text");
+        Spoken.name(area, texts.get("experiment.name"));
         area.getStyleClass().add("mono");
         area.setPromptText(texts.get("experiment.prompt"));
         area.textProperty().bindBidirectional(viewModel.text());

@@ -76,12 +76,16 @@ public final class MetricsView extends StackPane {
     private static Label figure() {
         Label label = new Label();
         label.getStyleClass().add("chart-figure");
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
         return label;
     }
 
     private VBox column(String key, Label figure, TimeChart chart) {
         Label title = new Label(messages.get("chart." + key));
         title.getStyleClass().add("chart-title");
+        title.setWrapText(true);
+        title.setMinHeight(USE_PREF_SIZE);
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         HBox head = new HBox(title, gap, figure);

@@ -36,6 +36,8 @@ import org.clusterarium.views.words.Quantities;
 /** The topology: hosts as racks, nodes in them, replication and bus messages between them; the legend filters the messages. */
 public final class TopologyView extends StackPane implements FrameView {
     private static final double TERSE_BELOW = 830;
+    /** In a narrower panel the legend would push title and buttons out. */
+    private static final double LEGEND_FROM = 400;
 
     private final TopologyViewModel viewModel;
     private final Messages messages;
@@ -191,7 +193,8 @@ public final class TopologyView extends StackPane implements FrameView {
         boolean isByShard = !frame.layout().shards().isEmpty();
         boolean hasBus =
                 !isByShard && viewModel.moment().snapshot().get().topology().has(Capability.BUS);
-        Parts.show(legend, hasBus);
+        Parts.show(
+                legend, hasBus && getWidth() >= LEGEND_FROM * canvas.palette().zoom());
         Parts.show(rate, hasBus);
         Parts.show(grouping, viewModel.hasChoice());
         grouping.setText(messages.get(isByShard ? "grouping.host" : "grouping.shard"));

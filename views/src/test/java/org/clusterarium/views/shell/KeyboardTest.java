@@ -135,6 +135,10 @@ class KeyboardTest {
     @Test
     void theSearchTellsEachChoiceAndTypingGoesOn() throws TimeoutException {
         search("zoom");
+        assertThat(FxStage.onFx(() -> ((Node) owner().queryAccessibleAttribute(AccessibleAttribute.LABELED_BY))
+                        .queryAccessibleAttribute(AccessibleAttribute.TEXT)))
+                .asString()
+                .startsWith("What do you want to do?");
         robot.type(KeyCode.DOWN);
         until(() -> owner().queryAccessibleAttribute(AccessibleAttribute.FOCUS_ITEM) instanceof Node row
                 && row.getAccessibleText().startsWith("Zoom out"));
