@@ -31,7 +31,9 @@ public record Figures(
 
     /** @param servers what a close look found; empty before the first */
     public static Figures of(DeploymentSnapshot now, Optional<ClusterObservation> servers) {
-        List<ClusterNode> masters = now.topology().masters();
+        List<ClusterNode> masters = now.topology().masters().stream()
+                .filter(now.topology()::isServing)
+                .toList();
         List<NodeStatus> answering =
                 now.nodes().values().stream().filter(NodeStatus::reachable).toList();
         long limit = 0;

@@ -158,7 +158,10 @@ final class NodeSymptoms {
         lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
         endWhere(lost, (id, symptom) -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
         lost.forEach((id, symptom) -> {
-            symptom.seen(now.timeMicros());
+            // a late answer proves nothing before its timeout: this program may be the slow one
+            if (!now.snapshot().answers(id)) {
+                symptom.seen(now.timeMicros());
+            }
             if (nodes.containsKey(id) && now.isAccused(nodes.get(id))) {
                 symptom.confirm();
             }
@@ -183,7 +186,9 @@ final class NodeSymptoms {
             }
         }
         endWhere(alone, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
-        alone.values().forEach(symptom -> symptom.seen(now.timeMicros()));
+        if (lost.values().stream().allMatch(Symptom::isCertain)) {
+            alone.values().forEach(symptom -> symptom.seen(now.timeMicros()));
+        }
     }
 
     /** Whether a master has lost its last replica, or has just taken over without one. */

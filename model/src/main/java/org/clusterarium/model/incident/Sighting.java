@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.SlotSet;
 record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
     /** Servers are asked once a second, so a server stops half a second after its last answer on average. */
     private static final long HALF_A_POLL_MICROS = 500_000;
-    /** A server that is so far behind the others hangs, although its connection has not timed out yet. */
+    /** A server that is so far behind the others may hang, although its connection has not timed out yet. */
     private static final long HANGING_MICROS = 2_500_000;
     /** The servers of a large cluster are asked in turns. */
     private static final long TURN_MICROS = 10_000;

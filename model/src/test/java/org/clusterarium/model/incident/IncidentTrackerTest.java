@@ -116,6 +116,9 @@ class IncidentTrackerTest {
         poll(3);
         hanging = Set.of(M2);
         long failed = poll(4);
+        assertThat(tracker.incidents()).as("before the timeout").isEmpty();
+        dead = Set.of(M2);
+        poll(1);
 
         assertThat(only().facts()).containsExactly(new IncidentFact.MasterFailed(failed, M2));
     }

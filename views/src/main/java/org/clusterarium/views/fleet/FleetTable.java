@@ -2,6 +2,7 @@ package org.clusterarium.views.fleet;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -35,6 +37,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The deployments as a table. Each row leads to its deployment, by mouse or Enter. */
 final class FleetTable extends TableView<FleetRow> {
     /** More rows take one line each. */
+    private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private static final int MOST_TALL = 12;
 
     private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
@@ -42,8 +46,10 @@ final class FleetTable extends TableView<FleetRow> {
 
     private final FleetWords words;
     private final Quantities quantities;
+    private long movedNanos = System.nanoTime();
 
     FleetTable(FleetWords words, Locale language, FleetView.Ways ways) {
+        addEventFilter(MouseEvent.MOUSE_MOVED, event -> movedNanos = System.nanoTime());
         Consumer<FleetRow> open = ways::open;
         this.words = words;
         quantities = new Quantities(language);
@@ -69,10 +75,11 @@ final class FleetTable extends TableView<FleetRow> {
         column("outage", 9, row -> incident(row, ways));
     }
 
-    /** Whether the pointer is over a deployment. */
+    /** Whether the user points at a deployment. A pointer that was left there must not keep the worst one from the top all day. */
     boolean isPointedAt() {
-        return lookupAll(".table-row-cell").stream()
-                .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
+        return System.nanoTime() - movedNanos < POINTING_NANOS
+                && lookupAll(".table-row-cell").stream()
+                        .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
     }
 
     /** With many rows, each takes one line. */

@@ -190,7 +190,7 @@ final class FleetWords {
 
     String free(FleetRow row) {
         return figures(row)
-                .map(figures -> figures.nodesUp() == 0
+                .map(figures -> figures.freeBytes().isEmpty() && figures.nodesUp() < figures.nodes()
                         ? "–"
                         : figures.freeBytes().isPresent()
                                 ? quantities.bytes(figures.freeBytes().getAsLong())
