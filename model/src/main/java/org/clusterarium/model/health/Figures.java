@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -52,8 +53,9 @@ public record Figures(
             }
         }
         double[] rates = masters.stream()
-                .filter(master -> now.answers(master.id()))
-                .mapToDouble(master -> now.nodes().get(master.id()).opsPerSecond())
+                .flatMap(master -> Stream.ofNullable(now.nodes().get(master.id())))
+                .filter(NodeStatus::reachable)
+                .mapToDouble(NodeStatus::opsPerSecond)
                 .filter(Double::isFinite)
                 .toArray();
         return new Figures(
