@@ -56,7 +56,8 @@ class CatalogueTest {
         List<String> strangers = new ArrayList<>();
         Path pictures = root.resolve("screenshots");
         for (Path document : documents(root)) {
-            Matcher images = IMAGE.matcher(Files.readString(document));
+            // examples in code blocks show no picture
+            Matcher images = IMAGE.matcher(Files.readString(document).replaceAll("(?ms)^(`{3,}).*?^\\1$", ""));
             while (images.find()) {
                 String target = images.group(1) == null ? images.group(2) : images.group(1);
                 Path file = document.resolveSibling(target).normalize();

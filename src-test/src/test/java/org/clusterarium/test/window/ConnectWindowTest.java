@@ -107,7 +107,9 @@ class ConnectWindowTest {
     }
 
     private void removeFromTheMenu() {
-        MenuButton picker = (MenuButton) window.node("deployment-picker");
+        // the page of all deployments hides the menu
+        MenuButton picker =
+                (MenuButton) window.get(() -> window.find("#deployment-picker").getFirst());
         window.onFx(() -> picker.getItems().stream()
                 .flatMap(item -> item instanceof Menu menu && "picker-forget".equals(menu.getId())
                         ? menu.getItems().stream()
