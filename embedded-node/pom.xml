@@ -46,6 +46,10 @@
               <classpathPrefix>lib/</classpathPrefix>
               <mainClass>org.clusterarium.embeddednode.driver.Main</mainClass>
             </manifest>
+            <!-- without it netty on Java 24 and later reads ready sockets in the order of a hash table: see Main -->
+            <manifestEntries>
+              <Add-Opens>java.base/sun.nio.ch</Add-Opens>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -19,7 +19,7 @@ final class AcceptedDirectives {
         numbers(register);
         texts(register);
         words(register, "oom-score-adj-values", "0 200 800");
-        words(register, "latency-tracking-info-percentiles", "50 99 99.9");
+
         words(register, "shutdown-on-sigint", "default");
         words(register, "shutdown-on-sigterm", "default");
     }
@@ -39,7 +39,7 @@ final class AcceptedDirectives {
         register.yesNo("enable-protected-configs", false);
         register.yesNo("io-threads-do-reads", false);
         register.yesNo("jemalloc-bg-thread", true);
-        register.yesNo("latency-tracking", true);
+
         register.yesNo("lazyfree-lazy-eviction", false);
         register.yesNo("lazyfree-lazy-expire", false);
         register.yesNo("lazyfree-lazy-server-del", false);
@@ -67,16 +67,14 @@ final class AcceptedDirectives {
 
         number(register, "hz", 10);
         number(register, "io-threads", 1);
-        number(register, "latency-monitor-threshold", 0);
-        number(register, "lfu-decay-time", 1);
-        number(register, "lfu-log-factor", 10);
+
         number(register, "list-compress-depth", 0);
         number(register, "list-max-listpack-size", -2, "list-max-ziplist-size");
         number(register, "maxmemory-eviction-tenacity", 10);
         number(register, "maxmemory-samples", 5);
         number(register, "repl-diskless-sync-max-replicas", 0);
         number(register, "socket-mark-id", 0);
-        number(register, "tracking-table-max-keys", 1000000);
+
         number(register, "tls-port", 0);
         register.size("active-defrag-ignore-bytes", 104857600, 0, Long.MAX_VALUE);
         register.size("maxmemory-clients", 0, 0, Long.MAX_VALUE);
@@ -87,8 +85,7 @@ final class AcceptedDirectives {
         register.text("bgsave_cpulist", "");
         register.text("bio_cpulist", "");
         register.text("ignore-warnings", "");
-        register.text("maxmemory-policy", "noeviction");
-        register.text("notify-keyspace-events", "");
+
         register.text("oom-score-adj", "no");
         register.text("proc-title-template", "{title} {listen-addr} {server-mode}");
         register.text("propagation-error-behavior", "ignore");

@@ -119,6 +119,25 @@ public final class Directives {
     /** Milliseconds after which a running script lets other clients in, to answer BUSY; 0 for never. */
     public static final Directive<Long> BUSY_REPLY_THRESHOLD =
             ALL.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE, "lua-time-limit");
+    /** The letters of {@link EventClass}. */
+    public static final Directive<String> NOTIFY_KEYSPACE_EVENTS =
+            ALL.add(new Directive<>("notify-keyspace-events", "", new EventClass.Letters()));
+    /** 0 for no limit. */
+    public static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
+            ALL.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
+    /** Milliseconds; 0 for off. */
+    public static final Directive<Long> LATENCY_MONITOR_THRESHOLD =
+            ALL.number("latency-monitor-threshold", 0, 0, Long.MAX_VALUE);
+
+    public static final Directive<Boolean> LATENCY_TRACKING = ALL.yesNo("latency-tracking", true);
+    public static final Directive<String> LATENCY_PERCENTILES = ALL.add(new Directive<>(
+            "latency-tracking-info-percentiles", "50 99 99.9", new DirectiveTypes.Words(Integer.MAX_VALUE)));
+    /** The node evicts nothing. An LFU policy makes it count accesses. */
+    public static final Directive<String> MAXMEMORY_POLICY = ALL.text("maxmemory-policy", "noeviction");
+    /** Minutes; 0 for never. */
+    public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MOST_INT);
+
+    public static final Directive<Long> LFU_LOG_FACTOR = ALL.number("lfu-log-factor", 10, 0, MOST_INT);
     /** Not of redis-server: bytes that one script or library may use. Clients cannot raise it, because nodes share a process. */
     public static final Directive<Long> CLUSTERARIUM_SCRIPT_MEMORY = ALL.size(
                     "clusterarium-script-memory", 64L << 20, 1L << 20, 1L << 30)

@@ -1,7 +1,9 @@
 package org.clusterarium.embeddednode.core;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,12 @@ public final class Client {
 
     /** Commands that wait until the client is no longer blocked or paused. */
     public final Deque<byte[][]> waiting = new ArrayDeque<>();
+
+    /** Messages that follow the reply of the running command. */
+    public final List<byte[]> pushes = new ArrayList<>();
+
+    /** Null unless it sent CLIENT TRACKING ON. */
+    public @Nullable TrackingMode tracking;
 
     /** The driver was told not to read on. */
     public boolean suspended;

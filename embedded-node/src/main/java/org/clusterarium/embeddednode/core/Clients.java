@@ -16,6 +16,9 @@ public interface Clients {
     /** As {@link #flush}, at the end of the step: several messages leave together, behind the replies written before them. */
     void flushLater(Client client);
 
+    /** Sends a message that no command has asked for. While a command of that client runs, the message waits for its reply. */
+    void push(Client client, byte[] frame);
+
     /** Closes a client after its pending output was sent. */
     void close(Client client);
 

@@ -22,10 +22,36 @@ public final class NodeStats {
     private long inputBytes;
     private long outputBytes;
 
-    private final long[] opsPerSecond = new long[SAMPLES];
-    private int sample;
+    private long reads;
+    private long writes;
     private long sampledMicros;
-    private long sampledCommands;
+    private final Rate commandRate = new Rate();
+    private final Rate inputRate = new Rate();
+    private final Rate outputRate = new Rate();
+
+    /** How fast a counter has grown in the last ticks. */
+    private static final class Rate {
+        private final long[] perSecond = new long[SAMPLES];
+        private int next;
+        private long sampled;
+
+        void sample(long counter, long elapsedMicros) {
+            if (elapsedMicros > 0) {
+                perSecond[next] = (counter - sampled) * MICROS_PER_SECOND / elapsedMicros;
+                next = (next + 1) % SAMPLES;
+            }
+            sampled = counter;
+        }
+
+        long mean() {
+            return Arrays.stream(perSecond).sum() / SAMPLES;
+        }
+
+        void reset() {
+            sampled = 0;
+            Arrays.fill(perSecond, 0);
+        }
+    }
 
     public void connected() {
         connections++;
@@ -58,6 +84,7 @@ public final class NodeStats {
 
     public void output(long bytes) {
         outputBytes += bytes;
+        writes++;
     }
 
     /** A replica got the whole dataset ({@code sync_full}). */
@@ -87,15 +114,13 @@ public final class NodeStats {
         return refusedPartialSynchronisations;
     }
 
-    /** Takes a sample of the command rate, at each tick. */
+    /** Takes a sample of the rates, at each tick. */
     public void tick(long nowMicros) {
-        long elapsed = nowMicros - sampledMicros;
-        if (sampledMicros > 0 && elapsed > 0) {
-            opsPerSecond[sample] = (commands - sampledCommands) * MICROS_PER_SECOND / elapsed;
-            sample = (sample + 1) % SAMPLES;
-        }
+        long elapsed = sampledMicros > 0 ? nowMicros - sampledMicros : 0;
         sampledMicros = nowMicros;
-        sampledCommands = commands;
+        commandRate.sample(commands, elapsed);
+        inputRate.sample(inputBytes, elapsed);
+        outputRate.sample(outputBytes, elapsed);
     }
 
     public long connections() {
@@ -127,18 +152,36 @@ public final class NodeStats {
 
     /** Mean of the last samples. */
     public long opsPerSecond() {
-        long sum = 0;
-        for (long value : opsPerSecond) {
-            sum += value;
-        }
-        return sum / SAMPLES;
+        return commandRate.mean();
+    }
+
+    public long inputBytesPerSecond() {
+        return inputRate.mean();
+    }
+
+    public long outputBytesPerSecond() {
+        return outputRate.mean();
+    }
+
+    /** Commands have arrived from a client. */
+    public void read() {
+        reads++;
+    }
+
+    public long reads() {
+        return reads;
+    }
+
+    /** How often replies were handed to the driver. */
+    public long writes() {
+        return writes;
     }
 
     public void reset() {
         connections = 0;
         rejectedConnections = 0;
         commands = 0;
-        sampledCommands = 0;
+
         errors = 0;
         errorsByCode.clear();
         fullSynchronisations = 0;
@@ -146,6 +189,10 @@ public final class NodeStats {
         refusedPartialSynchronisations = 0;
         inputBytes = 0;
         outputBytes = 0;
-        Arrays.fill(opsPerSecond, 0);
+        reads = 0;
+        writes = 0;
+        commandRate.reset();
+        inputRate.reset();
+        outputRate.reset();
     }
 }

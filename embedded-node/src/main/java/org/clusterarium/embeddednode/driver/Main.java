@@ -39,6 +39,9 @@ public final class Main {
 
     /** Ends with 0 after an orderly shutdown, 1 after any error. */
     public static void main(String[] arguments) {
+        // Commands of different clients run in order of arrival only if netty may replace the selector's set of ready
+        // keys. The jar opens its package.
+        System.setProperty("io.netty.tryReflectionSetAccessible", "true");
         int code = run(arguments);
         System.out.flush();
         Runtime.getRuntime().halt(code);

@@ -84,6 +84,7 @@ final class ClientInputs {
             return;
         }
         List<byte[][]> commands = input.commands();
+        server.stats().read();
         client.lastCommandMillis = server.nowMillis();
         int done = client.blocked || !client.waiting.isEmpty() ? 0 : run(client, commands);
         for (; done < commands.size() && !client.closing; done++) {

@@ -64,6 +64,16 @@ final class ClientRegistry implements Clients {
         toFlush.put(client.id(), client);
     }
 
+    @Override
+    public void push(Client client, byte[] frame) {
+        if (client.running.length > 0) {
+            client.pushes.add(frame);
+        } else {
+            client.reply().raw(frame);
+            flushLater(client);
+        }
+    }
+
     /** Ends a step. */
     void flushPending() {
         if (!toFlush.isEmpty()) {

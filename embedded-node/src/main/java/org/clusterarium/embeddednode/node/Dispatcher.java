@@ -2,12 +2,14 @@ package org.clusterarium.embeddednode.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.SlotUsage;
 import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.CommandError;
+import org.clusterarium.embeddednode.data.command.CommandEvents;
 import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
@@ -49,6 +51,7 @@ final class Dispatcher implements CommandRunner {
             command.addAll(fields);
             kernel.propagation.add(db, command.toArray(byte[][]::new));
             touched(db, key);
+            new CommandEvents(kernel.keyspace(), db).removed(EventClass.HASH, "hexpired", key);
         });
         kernel.keyspace().onStored(this::touched);
     }
@@ -121,6 +124,11 @@ final class Dispatcher implements CommandRunner {
         if (!kernel.blocked.isEmpty() && !kernel.scripts.isRunning()) {
             kernel.blocked.serve();
         }
+        if (client.tracking != null
+                && client.transaction == null
+                && !command.spec().name().startsWith("client|")) {
+            client.tracking.exception = false;
+        }
         if (asked && client.transaction == null) {
             client.asking = "asking".equals(command.spec().name());
         }
@@ -166,8 +174,13 @@ final class Dispatcher implements CommandRunner {
         int mark = client.reply().length();
         client.running = args;
         call(kernel.scripts.isRunning() ? inBetween : execution, client, command, args);
+        kernel.tracking.sendFlush();
         client.running = NOTHING;
         suppressIfAsked(client, command.answersByMessages ? client.reply().length() : mark);
+        if (!client.pushes.isEmpty()) {
+            client.pushes.forEach(client.reply()::raw);
+            client.pushes.clear();
+        }
     }
 
     /** Runs the command of a blocked client, which was checked when it came. */
@@ -225,8 +238,21 @@ final class Dispatcher implements CommandRunner {
         if (error != null && call.countsError()) {
             kernel.stats().error(error);
         }
-        kernel.slowLog.executed(
-                client.scriptCaller == null ? client : client.scriptCaller, command, args, nanos / NANOS_PER_MICRO);
+        Client origin = client.scriptCaller == null ? client : client.scriptCaller;
+        kernel.slowLog.executed(origin, command, args, nanos / NANOS_PER_MICRO);
+        kernel.latency.executed(command, nanos);
+        if (client.tracking != null) {
+            kernel.tracking.executed(client, client.tracking, command, command.keys(args));
+        }
+        passOn(call, db, command, args);
+    }
+
+    /** Tells watchers, blocked clients, subscribers and replicas what a command has changed. */
+    private void passOn(Execution call, int db, Command command, byte[][] args) {
+        Client client = call.client();
+        if (call.hasChanges() && kernel.events.isWanted()) {
+            new CommandEvents(kernel.keyspace(), db).executed(command, args, call.instead());
+        }
         if (call.breaksWatches()) {
             transactions.changed(db, command, args);
         }

@@ -12,6 +12,8 @@ import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.core.SlotUsage;
 import org.clusterarium.embeddednode.data.command.BlockedClients;
+import org.clusterarium.embeddednode.data.command.KeyspaceEvents;
+import org.clusterarium.embeddednode.data.command.LatencyMonitor;
 import org.clusterarium.embeddednode.data.command.Monitors;
 import org.clusterarium.embeddednode.data.command.SlowLog;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
@@ -29,6 +31,8 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     private @Nullable Transactions transactions;
     final SlowLog slowLog = new SlowLog(this);
     final Monitors monitors = new Monitors(this);
+    final LatencyMonitor latency = new LatencyMonitor(this);
+    final KeyspaceEvents events = new KeyspaceEvents(config(), pubsub(), tracking);
     final Memory memory = new Memory(this);
     final Propagation propagation = new Propagation(this);
     final Scripts scripts = new Scripts(this);
@@ -40,6 +44,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         boolean clustered = config().get(Directives.CLUSTER_ENABLED);
         databases = new Databases(
                 (int) (long) config().get(Directives.DATABASES), clustered, random().fork()::nextLong, config());
+        databases.onEvent(events);
         databases.now(nowMillis());
         blocked = new BlockedClients(this, databases);
         onClientClosed(blocked::closed);

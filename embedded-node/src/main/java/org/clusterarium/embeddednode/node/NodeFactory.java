@@ -60,6 +60,7 @@ public final class NodeFactory {
             transactions.forget(client);
             kernel.pubsub().forget(client);
             kernel.monitors.forget(client);
+            kernel.tracking.forget(client);
         }));
         MigrateCommand migrate = new MigrateCommand(kernel, kernel.keyspace(), transactions::resume);
         rows.addAll(migrate.specs());
@@ -81,17 +82,19 @@ public final class NodeFactory {
         DebugCommands debug = new DebugCommands(kernel);
         List<CommandSpec> rows = new ArrayList<>();
         rows.addAll(new ConnectionCommands(kernel, reset).specs());
-        rows.addAll(new ClientCommands(kernel).specs());
+        rows.addAll(new ClientCommands(kernel, kernel.tracking).specs());
         rows.addAll(new ConfigCommands(kernel, kernel.config(), kernel::resetStats).specs());
         rows.addAll(new InfoCommand(
                         kernel, kernel.keyspace(), kernel.stats(), kernel.pubsub(), kernel.host(), introspection)
                 .with("memory", kernel.scripts::info)
+                .with("stats", kernel.tracking::info)
+                .with("latencystats", text -> kernel.latency.info(text, introspection.table()))
                 .specs());
         rows.addAll(new PubSubCommands(kernel, kernel.pubsub()).specs());
         rows.addAll(kernel.slowLog.specs());
         rows.addAll(kernel.monitors.specs());
         rows.addAll(debug.debugSpecs());
-        rows.addAll(debug.latencySpecs());
+        rows.addAll(kernel.latency.specs(introspection::table));
         rows.addAll(kernel.scripts.specs());
         return rows;
     }

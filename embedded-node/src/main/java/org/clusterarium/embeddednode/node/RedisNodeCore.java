@@ -50,6 +50,9 @@ public final class RedisNodeCore implements NodeCore {
         }
         if (!kernel.scripts.isRunning()) {
             clientInputs.runReady();
+            if (kernel.tracking.isOn()) {
+                kernel.tracking.sendPending();
+            }
             kernel.clients().flushPending();
         }
         return kernel.effects();

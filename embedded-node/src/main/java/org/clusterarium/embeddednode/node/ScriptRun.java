@@ -134,11 +134,21 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         } else if (called != null) {
             written |= called.isWrite;
             dispatcher.call(execution, client, called, args);
+            if (caller.tracking != null) {
+                kernel.tracking.executed(caller, caller.tracking, called, trackedKeys(called, args));
+            }
             if (called.mayReplicate || !kernel.monitors.isEmpty()) {
                 hold(args);
             }
         }
         return client.reply().take();
+    }
+
+    /** Redis 7.0 tracks the keys that a script declares, later servers those that it reads. */
+    private List<byte[]> trackedKeys(Command called, byte[][] args) {
+        return kernel.config().get(Directives.ANSWER_AS).isNewerThanRedis7()
+                ? called.keys(args)
+                : kernel.keysOf(command);
     }
 
     /** Replicas, subscribers and monitors get it after the script. */

@@ -100,7 +100,7 @@ public final class SentinelNode implements NodeCore {
     private List<CommandSpec> rows(IntrospectionCommands introspection) {
         List<CommandSpec> shared = new ArrayList<>();
         shared.addAll(new ConnectionCommands(frame, client -> {}).specs());
-        shared.addAll(new ClientCommands(frame).specs());
+        shared.addAll(new ClientCommands(frame, frame.tracking).specs());
         shared.addAll(new AclCommands(frame, frame.access(), aclFiles).specs());
         shared.addAll(new SubscriptionCommands(frame.pubsub()).specs());
         shared.addAll(introspection.specs());

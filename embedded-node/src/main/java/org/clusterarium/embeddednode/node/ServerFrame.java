@@ -13,6 +13,7 @@ import org.clusterarium.embeddednode.core.NodeStats;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.data.acl.AccessControl;
 import org.clusterarium.embeddednode.data.command.PubSub;
+import org.clusterarium.embeddednode.data.command.Tracking;
 
 /** What every kind of server is made of, with keys or without: clients, users, channels, counters, and the effects of the current step. */
 abstract class ServerFrame implements ServerEnvironment {
@@ -22,6 +23,7 @@ abstract class ServerFrame implements ServerEnvironment {
     private final ClientRegistry clients;
     private final NodeStats stats = new NodeStats();
     private final PubSub pubsub = new PubSub(this);
+    final Tracking tracking = new Tracking(this);
     private final AccessControl access = new AccessControl(this, pubsub::of);
     private final List<Consumer<Client>> closedListeners = new ArrayList<>();
     private List<Effect> effects = new ArrayList<>();
@@ -33,6 +35,7 @@ abstract class ServerFrame implements ServerEnvironment {
         host = boot.host();
         nowMicros = boot.nowMicros();
         clients = new ClientRegistry(this::emit, this::clientClosed, this::nowMillis);
+        onClientClosed(tracking::forget);
     }
 
     /** Who else is to know when a client is gone. */

@@ -40,6 +40,7 @@ final class Transactions {
         kernel.keyspace().onCleared(db -> {
             watched.touchedAll(db);
             kernel.blocked.cleared(db);
+            kernel.tracking.cleared();
         });
     }
 

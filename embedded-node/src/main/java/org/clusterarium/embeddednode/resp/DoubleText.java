@@ -141,4 +141,13 @@ public final class DoubleText {
         }
         return Double.NaN;
     }
+
+    /** As {@code %.Nf}; not for NaN. */
+    public static String fixed(double value, int decimals) {
+        return Double.isInfinite(value)
+                ? of(value)
+                : new BigDecimal(value)
+                        .setScale(decimals, RoundingMode.HALF_EVEN)
+                        .toPlainString();
+    }
 }

@@ -92,9 +92,7 @@ class AdministrationTest {
     }
 
     @Test
-    void trackingIsRefusedClearly() {
-        assertThat(node.ask("CLIENT TRACKING ON"))
-                .isEqualTo("-ERR client side caching is not offered by this node\r\n");
+    void aNewClientHasNothingSpecial() {
         assertThat(node.ask("CLIENT GETREDIR")).isEqualTo(":-1\r\n");
         assertThat(node.ask("CLIENT UNBLOCK 99")).isEqualTo(":0\r\n");
         assertThat(node.ask("CLIENT LIST")).contains(" fd=-1 ", " multi=-1 ", " multi-mem=0 ", " tot-mem=");

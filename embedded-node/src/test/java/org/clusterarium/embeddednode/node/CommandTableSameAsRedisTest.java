@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CommandTableSameAsRedisTest {
     private static final int MOST_ARGUMENTS = 8;
 
-    /** Deliberate differences, as name and what is different here; DOCS also leaves out complexity, history, arguments and deprecation. */
+    /** Deliberate differences, as name and what is different here; DOCS also leaves out complexity, history and deprecation. */
     private static final Map<String, String> FLAGS_ADDED = Map.of(
             // The client waits for the file, which a transaction cannot.
             "acl|load", "+no_multi, ",
@@ -59,6 +59,8 @@ class CommandTableSameAsRedisTest {
             "SORT k STORE a STORE b",
             "SORT k LIMIT 0 STORE a",
             "SORT_RO k BY w_*",
+            "GEORADIUS k 1 2 3 m STORE d",
+            "GEORADIUSBYMEMBER k a 3 m STOREDIST d",
             "MIGRATE h 1 k 0 10",
             "MIGRATE h 1 k 0 10 AUTH KEYS",
             "MIGRATE h 1 '' 0 10 KEYS a b c",
@@ -165,7 +167,7 @@ class CommandTableSameAsRedisTest {
     }
 
     @Test
-    void summarySinceAndGroupAreTheSame() throws IOException {
+    void summarySinceGroupAndArgumentsAreTheSame() throws IOException {
         SoftAssertions all = new SoftAssertions();
         for (boolean cluster : List.of(false, true)) {
             TestNode node = node(cluster);
@@ -182,14 +184,16 @@ class CommandTableSameAsRedisTest {
         all.assertAll();
     }
 
-    /** Up to the group, which all have: what follows is not told here. */
+    /** Up to the group, which all have, and the arguments: what is between them is not told here. */
     private static String documented(String reply) {
         int group = reply.indexOf("$group, ") + "$group, ".length();
         int end = group;
+        int arguments = reply.indexOf("$arguments");
         while (end < reply.length() && ",]".indexOf(reply.charAt(end)) < 0) {
             end++;
         }
-        return reply.substring(0, end).replaceFirst("%\\[\\$summary", "\\$summary");
+        return reply.substring(0, end).replaceFirst("%\\[\\$summary", "\\$summary")
+                + (arguments < 0 || reply.contains("$subcommands") ? "" : reply.substring(arguments));
     }
 
     @Test

@@ -52,7 +52,7 @@ class SameAsRedisTest {
         }
     }
 
-    private static String[] command(String template, NodeRandom random, int step) {
+    static String[] command(String template, NodeRandom random, int step) {
         String[] words = template.split(" ");
         List<String> command = new ArrayList<>();
         for (String word : words) {

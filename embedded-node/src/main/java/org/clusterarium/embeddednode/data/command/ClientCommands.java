@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClientCommands {
     private final ServerEnvironment node;
     private final ClientListing listing;
+    private final TrackingCommands tracking;
 
-    public ClientCommands(ServerEnvironment node) {
+    public ClientCommands(ServerEnvironment node, Tracking tracking) {
+        this.tracking = new TrackingCommands(node, tracking);
         this.node = node;
         this.listing = new ClientListing(node);
     }
@@ -26,7 +28,7 @@ public final class ClientCommands {
     public List<CommandSpec> specs() {
         return HelpCommand.family(
                 "client",
-                Stream.of(own(), tracking(), newer(node.config().get(Directives.ANSWER_AS)))
+                Stream.of(own(), tracking.specs(), newer(node.config().get(Directives.ANSWER_AS)))
                         .flatMap(List::stream)
                         .toArray(CommandSpec[]::new));
     }
@@ -44,18 +46,6 @@ public final class ClientCommands {
                 command("client|reply", ClientCommands::reply),
                 command("client|unblock", this::unblock),
                 command("client|no-evict", this::noEvict));
-    }
-
-    /** Caching by the client's side is not offered; its rows say so. */
-    private List<CommandSpec> tracking() {
-        return List.of(
-                command("client|getredir", call -> call.reply().integer(-1)),
-                command("client|trackinginfo", ClientCommands::trackingInfo),
-                command("client|caching", call -> {
-                    throw new CommandError("ERR CLIENT CACHING can be called only when the client is in tracking mode "
-                            + "with OPTIN or OPTOUT mode enabled");
-                }),
-                command("client|tracking", this::tracking));
     }
 
     /** What came after redis-server 7.0. */
@@ -193,28 +183,6 @@ public final class ClientCommands {
             }
         }
         call.reply().integer(0);
-    }
-
-    /** No client is ever tracked. */
-    private static void trackingInfo(CommandCall call) {
-        call.reply().map(3);
-        call.reply().bulk("flags");
-        call.reply().set(1);
-        call.reply().bulk("off");
-        call.reply().field("redirect", -1);
-        call.reply().bulk("prefixes");
-        call.reply().array(0);
-    }
-
-    private void tracking(CommandCall call) {
-        byte[] choice = call.args()[2];
-        if (Arguments.is(choice, "on")) {
-            throw new CommandError("ERR client side caching is not offered by this node");
-        }
-        if (!Arguments.is(choice, "off") || call.args().length > 3) {
-            throw CommandError.syntax();
-        }
-        call.reply().ok();
     }
 
     private void noEvict(CommandCall call) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
+import org.clusterarium.embeddednode.core.TrackingMode;
 import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.core.User;
 
@@ -47,7 +48,8 @@ public final class ClientListing {
                 + " oll=0 omem=0 tot-mem=" + memory(client)
                 + " events=" + (client.suspended ? "" : "r")
                 + " cmd=" + client.lastCommand
-                + " user=" + (user == null ? "(superuser)" : user.name()) + " redir=-1 resp="
+                + " user=" + (user == null ? "(superuser)" : user.name()) + " redir="
+                + TrackingCommands.redirect(client) + " resp="
                 + client.reply().protocol()
                 + library(client);
     }
@@ -91,6 +93,10 @@ public final class ClientListing {
         flags.append(client.isSubscriber() ? "P" : "");
         flags.append(client.transaction != null ? "x" : "");
         flags.append(client.blocked ? "b" : "");
+        TrackingMode tracking = client.tracking;
+        if (tracking != null) {
+            flags.append('t').append(tracking.brokenRedirect ? "R" : "").append(tracking.broadcast ? "B" : "");
+        }
         flags.append(client.watchBroken ? "d" : "");
         flags.append(client.readOnly ? "r" : "");
         flags.append(client.noEvict ? "e" : "");

@@ -65,6 +65,11 @@ public final class Command {
     private final Map<Set<ScriptFlag>, Command> variants = new HashMap<>();
     private @Nullable CommandTable children;
     private long calls;
+
+    /** Null until a call has taken time. */
+    @Nullable
+    LatencyHistogram latencies;
+
     private long rejected;
     private long failed;
     private long nanos;
@@ -188,11 +193,19 @@ public final class Command {
         }
     }
 
+    void countLatency(long nanos) {
+        if (latencies == null) {
+            latencies = new LatencyHistogram();
+        }
+        latencies.add(nanos);
+    }
+
     public void countRejected() {
         rejected++;
     }
 
     void resetCounters() {
+        latencies = null;
         calls = 0;
         rejected = 0;
         failed = 0;

@@ -61,10 +61,15 @@ final class CommandDescription {
         CommandSpec spec = command.spec();
         CommandTable children = command.children();
         reply.bulk(spec.name());
-        reply.map(children == null ? 3 : 4);
+        boolean hasArguments = ArgumentDocs.has(spec.name());
+        reply.map(3 + (hasArguments ? 1 : 0) + (children == null ? 0 : 1));
         reply.field("summary", spec.summary());
         reply.field("since", spec.since());
         reply.field("group", spec.group());
+        if (hasArguments) {
+            reply.bulk("arguments");
+            ArgumentDocs.write(reply, spec.name());
+        }
         if (children != null) {
             reply.bulk("subcommands");
             reply.map(children.all().size());

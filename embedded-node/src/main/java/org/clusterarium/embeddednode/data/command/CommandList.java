@@ -92,11 +92,13 @@ public final class CommandList {
             latency -2 - - 2.8.13 A container for latency diagnostics commands
             latency|doctor 2 admin,noscript,loading,stale - 2.8.13 Return a human readable latency analysis report.
             latency|help 2 loading,stale - 2.8.13 Show helpful text about the different subcommands
+            latency|histogram -2 admin,noscript,loading,stale - 7.0.0 Return the cumulative distribution of latencies of a subset of commands or all.
             latency|history 3 admin,noscript,loading,stale - 2.8.13 Return timestamp-latency samples for the event.
             latency|latest 2 admin,noscript,loading,stale - 2.8.13 Return the latest latency samples for all events.
             latency|reset -2 admin,noscript,loading,stale - 2.8.13 Reset latency data for one or more events.
             memory -2 - - 4.0.0 A container for memory diagnostics commands
             memory|help 2 loading,stale - 4.0.0 Show helpful text about the different subcommands
+            memory|stats 2 - - 4.0.0 Show memory usage details
             memory|usage -3 readonly 2 4.0.0 Estimate the memory usage of a key
             monitor 1 admin,noscript,loading,stale - 1.0.0 Listen for all requests received by the server in real time
             psync -3 admin,noscript,no_async_loading,no_multi - 2.8.0 Internal command used for replication

@@ -52,7 +52,7 @@ public final class DatasetCommands {
         rows.addAll(streams(node, keyspace, blocked));
         rows.addAll(new HyperLogLogCommands(node, keyspace).specs());
         rows.addAll(objects.objectSpecs());
-        rows.addAll(objects.memorySpecs());
+        rows.addAll(new GeoCommands(keyspace).specs());
         return rows;
     }
 

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 
-/** DEBUG and LATENCY as far as tools ask for them. */
+/** DEBUG as far as tools ask for it. */
 public final class DebugCommands {
     private static final double MICROS_PER_SECOND = 1_000_000;
     private static final double MOST_SECONDS = 3600 * 24;
@@ -22,18 +22,6 @@ public final class DebugCommands {
 
     public List<CommandSpec> debugSpecs() {
         return List.of(command("debug", this::debug));
-    }
-
-    public List<CommandSpec> latencySpecs() {
-        return HelpCommand.family(
-                "latency",
-                command("latency|latest", call -> call.reply().array(0)),
-                command("latency|history", call -> call.reply().array(0)),
-                command("latency|reset", call -> call.reply().integer(0)),
-                command(
-                        "latency|doctor",
-                        call -> call.reply()
-                                .verbatim("This node does not monitor latency: there is nothing to report.\n")));
     }
 
     private void debug(CommandCall call) {

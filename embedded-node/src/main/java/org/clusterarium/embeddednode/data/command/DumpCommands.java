@@ -74,7 +74,11 @@ public final class DumpCommands {
         if (expireAt > 0) {
             db.expireAt(entry, expireAt);
         }
-        if (options.idleSeconds >= 0) {
+        if (keyspace.frequency().isCounted()) {
+            if (options.frequency >= 0) {
+                keyspace.frequency().set(entry, (int) options.frequency);
+            }
+        } else if (options.idleSeconds >= 0) {
             entry.idle(keyspace.nowMillis(), options.idleSeconds);
         }
         call.changed(1);

@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.command;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import static org.clusterarium.embeddednode.data.command.InfoSections.field;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,19 +17,15 @@ import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.NodeStats;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 
-/** INFO (genRedisInfoString, server.c), with the fields that mean something in this node. */
+/** INFO (genRedisInfoString, server.c) and MEMORY, with the fields that mean something in this node. */
 public final class InfoCommand {
-    /** Decoder, reply buffer and socket of a client without traffic. */
-    private static final int CLIENT_BYTES = 2048;
-
     private final NodeEnvironment node;
     private final Databases keyspace;
     private final NodeStats stats;
     private final InfoSections common;
     private final Map<String, Consumer<StringBuilder>> sections;
     private final IntrospectionCommands commands;
-    private final HostFacts host;
-    private long peakMemory;
+    private final MemoryReport memory;
 
     public InfoCommand(
             NodeEnvironment node,
@@ -41,20 +38,23 @@ public final class InfoCommand {
         this.node = node;
         this.keyspace = keyspace;
         this.stats = stats;
-        this.host = host;
+        this.memory = new MemoryReport(node, keyspace, host);
         this.common = new InfoSections(node, pubsub, host);
         this.sections = sections();
     }
 
     public List<CommandSpec> specs() {
-        return List.of(command("info", call -> call.reply().verbatim(InfoSections.text(call.args(), sections))));
+        List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
+                "memory", new ObjectCommands(keyspace).usageSpec(), command("memory|stats", memory::stats)));
+        rows.add(command("info", call -> call.reply().verbatim(InfoSections.text(call.args(), sections))));
+        return rows;
     }
 
     private Map<String, Consumer<StringBuilder>> sections() {
         Map<String, Consumer<StringBuilder>> sections = new LinkedHashMap<>();
         sections.put("server", common::server);
         sections.put("clients", common::clients);
-        sections.put("memory", this::memory);
+        sections.put("memory", memory::info);
         sections.put("persistence", text -> text.append(node.persistence().infoSection()));
         sections.put("stats", this::stats);
         sections.put("replication", text -> text.append(node.replication().infoSection()));
@@ -65,33 +65,9 @@ public final class InfoCommand {
                 "errorstats",
                 text -> stats.errorsByCode()
                         .forEach((code, count) -> field(text, "errorstat_" + code, "count=" + count)));
+        sections.put("latencystats", text -> {});
         sections.put("keyspace", this::keyspace);
         return sections;
-    }
-
-    /** What this node takes is its own estimate, because it may share its process with other nodes; "rss" is the process's heap. */
-    private void memory(StringBuilder text) {
-        long dataset = keyspace.memoryBytes();
-        long backlog = node.replication().backlogBytes();
-        long clients = (long) node.clients().all().size() * CLIENT_BYTES;
-        long used = dataset + backlog + clients;
-        peakMemory = Math.max(peakMemory, used);
-        field(text, "used_memory", used);
-        field(text, "used_memory_human", human(used));
-        field(text, "used_memory_rss", host.committedMemoryBytes());
-        field(text, "used_memory_rss_human", human(host.committedMemoryBytes()));
-        field(text, "used_memory_peak", peakMemory);
-        field(text, "used_memory_peak_human", human(peakMemory));
-        field(text, "used_memory_overhead", used - dataset);
-        field(text, "used_memory_dataset", dataset);
-        field(text, "mem_clients_normal", clients);
-        field(text, "mem_replication_backlog", backlog);
-        field(text, "total_system_memory", host.systemMemoryBytes());
-        field(text, "total_system_memory_human", human(host.systemMemoryBytes()));
-        field(text, "maxmemory", node.config().get(Directives.MAXMEMORY));
-        field(text, "maxmemory_human", human(node.config().get(Directives.MAXMEMORY)));
-        field(text, "maxmemory_policy", "noeviction");
-        field(text, "mem_allocator", "jvm");
     }
 
     /** As bytesToHuman of server.c. */
@@ -120,6 +96,13 @@ public final class InfoCommand {
         field(text, "keyspace_hits", keyspace.hits());
         field(text, "keyspace_misses", keyspace.misses());
         common.audience(text);
+        InfoSections.never(
+                text,
+                "evicted_clients total_eviction_exceeded_time current_eviction_exceeded_time latest_fork_usec total_forks");
+        InfoSections.never(
+                text,
+                "active_defrag_hits active_defrag_misses active_defrag_key_hits active_defrag_key_misses total_active_defrag_time");
+        InfoSections.never(text, "current_active_defrag_time io_threaded_reads_processed io_threaded_writes_processed");
     }
 
     private static void commandStats(StringBuilder text, CommandTable table) {

@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -11,10 +12,14 @@ import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeStats;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
+import org.clusterarium.embeddednode.resp.DoubleText;
 
 /** What every kind of server tells in INFO, and the choice of sections (genRedisInfoString, server.c). */
 public final class InfoSections {
     private static final long MICROS_PER_SECOND = 1_000_000;
+    /** How often a driver sends a tick. The directive {@code hz} does not change that. */
+    private static final int TICKS_PER_SECOND = 10;
+
     private static final long SECONDS_PER_DAY = 86_400;
 
     private final ServerEnvironment node;
@@ -45,7 +50,7 @@ public final class InfoSections {
         boolean all = wanted.isEmpty() || everything || wanted.contains("default");
         StringBuilder text = new StringBuilder();
         sections.forEach((section, writer) -> {
-            boolean shown = all && (everything || !section.equals("commandstats"));
+            boolean shown = all && (everything || !(section.equals("commandstats") || section.equals("latencystats")));
             if (shown || wanted.contains(section)) {
                 text.append(text.length() == 0 ? "" : "\r\n")
                         .append("# ")
@@ -64,6 +69,11 @@ public final class InfoSections {
     /** A line of INFO. */
     public static void field(StringBuilder text, String name, Object value) {
         text.append(name).append(':').append(value).append("\r\n");
+    }
+
+    /** Counters of things that this node never does, such as forks. The names are separated by spaces. */
+    static void never(StringBuilder text, String names) {
+        Arrays.stream(names.split(" ")).forEach(name -> field(text, name, 0));
     }
 
     /** The section {@code server}. */
@@ -86,6 +96,9 @@ public final class InfoSections {
         field(text, "server_time_usec", node.nowMicros());
         field(text, "uptime_in_seconds", uptime);
         field(text, "uptime_in_days", uptime / SECONDS_PER_DAY);
+        field(text, "hz", TICKS_PER_SECOND);
+        field(text, "process_supervised", "no");
+        never(text, "io_threads_active");
         field(text, "executable", host.executable());
         field(text, "config_file", host.configFile());
         if (version.isValkey()) {
@@ -103,6 +116,12 @@ public final class InfoSections {
                 text,
                 "blocked_clients",
                 node.clients().all().stream().filter(InfoSections::isBlocked).count());
+        field(
+                text,
+                "tracking_clients",
+                node.clients().all().stream()
+                        .filter(client -> client.tracking != null)
+                        .count());
     }
 
     private static boolean isBlocked(Client client) {
@@ -117,6 +136,10 @@ public final class InfoSections {
         field(text, "instantaneous_ops_per_sec", stats.opsPerSecond());
         field(text, "total_net_input_bytes", stats.inputBytes());
         field(text, "total_net_output_bytes", stats.outputBytes());
+        field(text, "instantaneous_input_kbps", DoubleText.fixed(stats.inputBytesPerSecond() / 1024.0, 2));
+        field(text, "instantaneous_output_kbps", DoubleText.fixed(stats.outputBytesPerSecond() / 1024.0, 2));
+        field(text, "total_reads_processed", stats.reads());
+        field(text, "total_writes_processed", stats.writes());
         field(text, "rejected_connections", stats.rejectedConnections());
     }
 

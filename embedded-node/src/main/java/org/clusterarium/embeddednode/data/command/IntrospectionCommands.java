@@ -23,7 +23,7 @@ public final class IntrospectionCommands {
         table = commands;
     }
 
-    CommandTable table() {
+    public CommandTable table() {
         if (table == null) {
             throw new IllegalStateException("COMMAND before the table was made");
         }

@@ -223,6 +223,17 @@ final class KeyCommandList {
             zscore 3 readonly,fast 1 1.2.0 Get the score associated with the given member in a sorted set
             zunion -3 readonly - 6.2.0 Add multiple sorted sets
             zunionstore -4 write,denyoom 1 2.0.0 Add multiple sorted sets and store the resulting sorted set in a new key
+            # geo
+            geoadd -5 write,denyoom 1 3.2.0 Add one or more geospatial items in the geospatial index represented using a sorted set
+            geodist -4 readonly 1 3.2.0 Returns the distance between two members of a geospatial index
+            geohash -2 readonly 1 3.2.0 Returns members of a geospatial index as standard geohash strings
+            geopos -2 readonly 1 3.2.0 Returns longitude and latitude of members of a geospatial index
+            georadius -6 write,denyoom 1 3.2.0 Query a sorted set representing a geospatial index to fetch members matching a given maximum distance from a point
+            georadius_ro -6 readonly 1 3.2.10 A read-only variant for GEORADIUS
+            georadiusbymember -5 write,denyoom 1 3.2.0 Query a sorted set representing a geospatial index to fetch members matching a given maximum distance from a member
+            georadiusbymember_ro -5 readonly 1 3.2.10 A read-only variant for GEORADIUSBYMEMBER
+            geosearch -7 readonly 1 6.2.0 Query a sorted set representing a geospatial index to fetch members inside an area of a box or a circle.
+            geosearchstore -8 write,denyoom 1,2,1 6.2.0 Query a sorted set representing a geospatial index to fetch members inside an area of a box or a circle, and store the result in another key.
             # stream
             xack -4 write,fast 1 5.0.0 Marks a pending message as correctly processed, effectively removing it from the pending entries list of the \
             consumer group. Return value of the command is the number of messages successfully acknowledged, that is, the IDs we were actually able \

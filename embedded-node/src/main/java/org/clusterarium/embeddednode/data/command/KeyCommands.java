@@ -5,6 +5,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
@@ -45,7 +46,10 @@ public final class KeyCommands {
         byte[][] args = call.args();
         int deleted = 0;
         for (int at = 1; at < args.length; at++) {
-            deleted += db(call).remove(args[at]) ? 1 : 0;
+            if (db(call).remove(args[at])) {
+                db(call).event(EventClass.GENERIC, "del", args[at]);
+                deleted++;
+            }
         }
         call.changed(deleted);
         call.reply().integer(deleted);
@@ -82,6 +86,8 @@ public final class KeyCommands {
         if (!Arrays.equals(from, to)) {
             transfer(db, source, source.value(), db, to);
             db.drop(source);
+            db.event(EventClass.GENERIC, "rename_from", from);
+            db.event(EventClass.GENERIC, "rename_to", to);
         }
         call.changed(1);
         if (onlyNew) {
@@ -124,6 +130,7 @@ public final class KeyCommands {
             return;
         }
         transfer(source, entry, entry.value().copy(), target, args[2]);
+        target.event(EventClass.GENERIC, "copy_to", args[2]);
         call.changed(1);
         call.reply().integer(1);
     }
@@ -156,6 +163,8 @@ public final class KeyCommands {
         }
         transfer(source, entry, entry.value(), target, key);
         source.drop(entry);
+        source.event(EventClass.GENERIC, "move_from", key);
+        target.event(EventClass.GENERIC, "move_to", key);
         call.changed(1);
         call.reply().integer(1);
     }

@@ -4,6 +4,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.Arrays;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
@@ -215,6 +216,9 @@ public final class ListCommands {
             int before = list.size();
             list.keep(first, Math.max(first, end));
             removed(call, list, before - list.size());
+            if (before == list.size()) {
+                db(call).event(EventClass.LIST, "ltrim", call.args()[1]);
+            }
         }
         call.reply().ok();
     }

@@ -21,12 +21,10 @@ public final class NotOfferedCommands {
                     + "cluster|forget/a cluster|getkeysinslot cluster|help cluster|info cluster|keyslot cluster|links cluster|meet/a "
                     + "cluster|myid cluster|nodes cluster|replicas/a cluster|replicate/a cluster|reset/an cluster|saveconfig/a "
                     + "cluster|set-config-epoch/a cluster|setslot/a cluster|shards cluster|slaves/a cluster|slots",
-            "geo: geoadd/w geodist/r geohash/r geopos/r georadius/w georadius_ro/r georadiusbymember/w georadiusbymember_ro/r "
-                    + "geosearch/r geosearchstore/w",
             "hyperloglog: pfdebug/wa pfselftest/a",
             "scripting: script|debug",
-            "server: latency|graph/a latency|histogram/a lolwut/rf memory|doctor memory|malloc-stats "
-                    + "memory|purge memory|stats module module|help module|list/a module|load/a module|loadex/a module|unload/a");
+            "server: latency|graph/a lolwut/rf memory|doctor memory|malloc-stats "
+                    + "memory|purge module module|help module|list/a module|load/a module|loadex/a module|unload/a");
 
     private static final List<String> AFTER_REDIS_7 = List.of("cluster: cluster|myshardid", "generic: waitaof/b");
 

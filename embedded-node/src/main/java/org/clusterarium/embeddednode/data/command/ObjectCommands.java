@@ -26,20 +26,25 @@ public final class ObjectCommands {
                         "encoding",
                         (call, entry) -> call.reply().bulk(entry.value().encoding())),
                 object("refcount", (call, entry) -> call.reply().integer(1)),
-                object(
-                        "idletime",
-                        (call, entry) -> call.reply()
-                                .integer(
-                                        Math.max(0, keyspace.nowMillis() / MILLIS_PER_SECOND - entry.accessSeconds()))),
+                object("idletime", (call, entry) -> {
+                    requireCounters(false, "selected, idle time");
+                    call.reply().integer(Math.max(0, keyspace.nowMillis() / MILLIS_PER_SECOND - entry.accessSeconds()));
+                }),
                 object("freq", (call, entry) -> {
-                    throw new CommandError(
-                            "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when "
-                                    + "switching between policies at runtime LRU and LFU data will take some time to adjust.");
+                    requireCounters(true, "not selected, access frequency");
+                    call.reply().integer(keyspace.frequency().of(entry));
                 }));
     }
 
-    public List<CommandSpec> memorySpecs() {
-        return HelpCommand.family("memory", command("memory|usage", this::usage));
+    private void requireCounters(boolean wanted, String problem) {
+        if (keyspace.frequency().isCounted() != wanted) {
+            throw new CommandError("ERR An LFU maxmemory policy is " + problem + " not tracked. Please note that when "
+                    + "switching between policies at runtime LRU and LFU data will take some time to adjust.");
+        }
+    }
+
+    CommandSpec usageSpec() {
+        return command("memory|usage", this::usage);
     }
 
     private CommandSpec object(String sub, BiConsumer<CommandCall, Entry> answer) {

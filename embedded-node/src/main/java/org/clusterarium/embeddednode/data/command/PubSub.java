@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.Effect;
@@ -129,25 +130,34 @@ public final class PubSub {
 
     /** Gives a message to the subscribers of this node; answers how many got it. */
     public int deliver(byte[] channel, byte[] message, boolean onlySharded) {
+        return deliver(channel, message, onlySharded, this::send);
+    }
+
+    /** As {@link #deliver}, for an event in the middle of a command, whose reply must not be torn. */
+    void announce(byte[] channel, byte[] message) {
+        deliver(channel, message, false, node.clients()::push);
+    }
+
+    private int deliver(byte[] channel, byte[] message, boolean onlySharded, BiConsumer<Client, byte[]> send) {
         Collection<Client> direct = (onlySharded ? sharded : channels).subscribers(channel);
         int receivers = direct.size();
         Frames frames = new Frames();
         for (Client client : direct) {
-            send(client, frames.of(client, onlySharded ? "smessage" : "message", channel, message));
+            send.accept(client, frames.of(client, onlySharded ? "smessage" : "message", channel, message));
         }
         if (!onlySharded && !patterns.isEmpty()) {
-            receivers += deliverByPattern(channel, message);
+            receivers += deliverByPattern(channel, message, send);
         }
         return receivers;
     }
 
-    private int deliverByPattern(byte[] channel, byte[] message) {
+    private int deliverByPattern(byte[] channel, byte[] message, BiConsumer<Client, byte[]> send) {
         int receivers = 0;
         for (byte[] pattern : patterns.names()) {
             if (new Glob(pattern).matches(channel)) {
                 Frames frames = new Frames();
                 for (Client client : patterns.subscribers(pattern)) {
-                    send(client, frames.of(client, "pmessage", pattern, channel, message));
+                    send.accept(client, frames.of(client, "pmessage", pattern, channel, message));
                     receivers++;
                 }
             }

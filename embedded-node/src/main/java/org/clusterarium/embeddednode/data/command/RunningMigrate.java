@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.LogLevel;
@@ -183,6 +184,7 @@ final class RunningMigrate {
         List<byte[]> command = new ArrayList<>(List.of(DEL));
         for (byte[] key : taken) {
             if (source.remove(key)) {
+                source.event(EventClass.GENERIC, "del", key);
                 command.add(key);
             }
         }

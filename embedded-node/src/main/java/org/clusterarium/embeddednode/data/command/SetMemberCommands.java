@@ -4,6 +4,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
@@ -89,11 +90,14 @@ public final class SetMemberCommands {
         if (source.size() == 0) {
             db(call).remove(args[1]);
         }
+        new CommandEvents(keyspace, call.client().db).removed(EventClass.SET, "srem", args[1]);
         if (target == null) {
             target = keyspace.values().set();
             db(call).set(args[2], target);
         }
-        target.add(args[3]);
+        if (target.add(args[3])) {
+            db(call).event(EventClass.SET, "sadd", args[2]);
+        }
         call.changed(1);
         call.reply().integer(1);
     }

@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.command;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
@@ -27,11 +28,13 @@ public final class SortedSetAddCommands {
     }
 
     public List<CommandSpec> specs() {
-        return List.of(command("zadd", call -> add(call, 0)), command("zincrby", call -> add(call, INCR)));
+        return List.of(
+                command("zadd", call -> add(call, call.args(), 0)),
+                command("zincrby", call -> add(call, call.args(), INCR)));
     }
 
-    private void add(CommandCall call, int given) {
-        byte[][] args = call.args();
+    /** @param args those of ZADD; GEOADD makes them from its own */
+    void add(CommandCall call, byte[][] args, int given) {
         int options = given;
         int at = 2;
         for (int option; at < args.length && (option = option(args[at])) != 0; at++) {
@@ -50,6 +53,9 @@ public final class SortedSetAddCommands {
             result.put(set, args[at + 2 * pair + 1], scores[pair], options);
         }
         call.changed(result.added + result.updated);
+        if (result.added + result.updated > 0) {
+            db.event(EventClass.SORTED_SET, (options & INCR) == 0 ? "zadd" : "zincr", args[1]);
+        }
         if ((options & INCR) == 0) {
             call.reply().integer((options & CH) == 0 ? result.added : result.added + result.updated);
         } else if (result.done) {

@@ -4,6 +4,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
@@ -191,6 +192,7 @@ public final class StreamClaimCommands {
             StreamConsumer consumer = group.consumer(name);
             if (consumer == null) {
                 consumer = group.addConsumer(name, keyspace.nowMillis());
+                keyspace.event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", call.args()[1]);
                 call.changed(1);
             }
             consumer.seen(keyspace.nowMillis());

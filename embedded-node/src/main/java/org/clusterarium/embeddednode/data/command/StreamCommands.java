@@ -5,6 +5,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
@@ -63,8 +64,9 @@ public final class StreamCommands {
         call.changed(1);
         byte[] text = Arguments.bytes(id.toString());
         call.reply().bulk(text);
-        if (options.isTrimming()) {
-            stream.trim(options.trim());
+        db(call).event(EventClass.STREAM, "xadd", args[1]);
+        if (options.isTrimming() && stream.trim(options.trim()) > 0) {
+            db(call).event(EventClass.STREAM, "xtrim", args[1]);
         }
         boolean exact = given != null && given.whole();
         if (!exact || options.isApproximate()) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
@@ -177,6 +178,7 @@ public final class StreamReadCommands {
             StreamConsumer consumer = group.consumer(options.consumer);
             if (consumer == null) {
                 consumer = group.addConsumer(options.consumer, node.nowMillis());
+                keyspace.event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", key);
                 call.changed(1);
                 if (options.noAck) {
                     StreamPropagation.consumer(call, key, group, options.consumer);

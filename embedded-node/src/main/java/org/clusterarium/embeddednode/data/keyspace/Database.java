@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.jspecify.annotations.Nullable;
 
 /** One numbered database: keys with values and expiries. Lookups honour the {@link ExpiryMode} of its {@link Databases}. */
@@ -64,15 +65,26 @@ public final class Database {
     public @Nullable Entry find(byte[] key) {
         Entry entry = peek(key);
         if (entry != null) {
-            entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
+            touch(entry);
         }
         return entry;
+    }
+
+    private void touch(Entry entry) {
+        if (all.frequency().isCounted()) {
+            all.frequency().accessed(entry);
+        } else {
+            entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
+        }
     }
 
     /** As {@link #find}, counting a hit or a miss for INFO stats. */
     public @Nullable Entry read(byte[] key) {
         Entry entry = find(key);
         all.countRead(entry != null);
+        if (entry == null) {
+            all.event(number, EventClass.KEY_MISS, "keymiss", key);
+        }
         return entry;
     }
 
@@ -86,6 +98,11 @@ public final class Database {
     public boolean holds(byte[] key) {
         Entry entry = table.find(key);
         return entry != null && !isExpired(entry);
+    }
+
+    /** Whether the key is there, expired or not. */
+    public boolean isStored(byte[] key) {
+        return table.find(key) != null;
     }
 
     private boolean hideExpired(Entry entry) {
@@ -180,16 +197,27 @@ public final class Database {
     public Entry set(byte[] key, Value value) {
         Entry entry = table.find(key);
         if (entry == null) {
+            all.event(number, EventClass.NEW, "new", key);
             return add(key, value);
         }
         beforeChange(entry);
         noteHash(entry, value);
         entry.value(value);
-        entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
+        touch(entry);
         if (entry.heapIndex >= 0) {
             expiries.remove(entry);
         }
         return entry;
+    }
+
+    /** As {@link #set}, without an event: the key comes from a file. */
+    Entry load(byte[] key, Value value) {
+        return isStored(key) ? set(key, value) : add(key, value);
+    }
+
+    /** Tells a keyspace event of this database. */
+    public void event(EventClass kind, String event, byte[] key) {
+        all.event(number, kind, event, key);
     }
 
     /** Replaces the value of an entry of this database. */
@@ -203,6 +231,9 @@ public final class Database {
         int hash = table.hashOf(key);
         Entry entry = slots == null ? new Entry(key, hash, value) : new Entry.Slotted(key, hash, value);
         entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
+        if (all.frequency().isCounted()) {
+            all.frequency().created(entry);
+        }
         entry.snapshot = all.newestSnapshot();
         table.add(entry);
         if (value.getClass() == HashValue.class) {

@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,15 @@ public final class Databases implements Keyspace {
         void accept(int db, byte[] key, List<byte[]> fields);
     }
 
+    /** Told of keyspace events, by the names that subscribers get. */
+    @FunctionalInterface
+    public interface EventListener {
+        void happened(int db, EventClass kind, String event, byte[] key);
+    }
+
     private final @Nullable Database[] databases;
+    private final AccessFrequency frequency;
+    private EventListener events = (db, kind, event, key) -> {};
     private final SipHash hash;
     private final Lookahead lookahead = new Lookahead();
     private final ValueFactory values;
@@ -51,9 +60,24 @@ public final class Databases implements Keyspace {
      */
     public Databases(int count, boolean slotted, LongSupplier random, NodeConfig limits) {
         this.databases = new @Nullable Database[count];
-        this.hash = new SipHash(random.getAsLong(), random.getAsLong());
+        long seed = random.getAsLong();
+        this.hash = new SipHash(seed, random.getAsLong());
+        this.frequency = new AccessFrequency(limits, seed);
         this.values = new ValueFactory(hash, limits);
         this.slots = slotted ? new SlotIndex() : null;
+    }
+
+    public void onEvent(EventListener told) {
+        events = told;
+    }
+
+    /** Something happened to a key. */
+    public void event(int db, EventClass kind, String event, byte[] key) {
+        events.happened(db, kind, event, key);
+    }
+
+    public AccessFrequency frequency() {
+        return frequency;
     }
 
     public void onExpired(KeyListener told) {
@@ -159,6 +183,7 @@ public final class Databases implements Keyspace {
     /** Unix milliseconds of the current step. */
     public void now(long millis) {
         nowMillis = millis;
+        frequency.now(millis);
     }
 
     /** Unix milliseconds of the current step. */
@@ -187,6 +212,7 @@ public final class Databases implements Keyspace {
     void expired(int db, byte[] key) {
         expired++;
         listener.accept(db, key);
+        event(db, EventClass.EXPIRED, "expired", key);
     }
 
     void expired(int db, byte[] key, List<byte[]> fields) {
@@ -350,7 +376,7 @@ public final class Databases implements Keyspace {
     public KeyspaceVisitor loader() {
         return (db, key, value, expireAtMillis) -> {
             Database database = db(db);
-            Entry entry = database.set(key, value);
+            Entry entry = database.load(key, value);
             if (expireAtMillis != KeyspaceVisitor.NO_EXPIRY) {
                 database.expireAt(entry, expireAtMillis);
             }

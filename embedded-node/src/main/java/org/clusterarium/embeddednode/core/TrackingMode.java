@@ -1,0 +1,28 @@
+package org.clusterarium.embeddednode.core;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What a client has chosen with CLIENT TRACKING ON. Mutable, owned by the core. */
+public final class TrackingMode {
+    /** The shown id of the client that gets its messages; 0 for itself. */
+    public long redirect;
+
+    /** The client of {@link #redirect} is gone. */
+    public boolean brokenRedirect;
+
+    public boolean broadcast;
+    public boolean optIn;
+    public boolean optOut;
+
+    /** It wants no messages about its own changes. */
+    public boolean noLoop;
+
+    /** CLIENT CACHING was sent: the next command is the exception of OPTIN or OPTOUT. */
+    public boolean exception;
+
+    /** Its prefixes in broadcast mode, each with the keys that have changed in this step. */
+    public final Map<byte[], Set<byte[]>> prefixes = new TreeMap<>(Arrays::compareUnsigned);
+}

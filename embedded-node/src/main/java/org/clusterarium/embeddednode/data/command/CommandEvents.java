@@ -1,0 +1,130 @@
+package org.clusterarium.embeddednode.data.command;
+
+import static org.clusterarium.embeddednode.config.EventClass.GENERIC;
+import static org.clusterarium.embeddednode.config.EventClass.HASH;
+import static org.clusterarium.embeddednode.config.EventClass.LIST;
+import static org.clusterarium.embeddednode.config.EventClass.SET;
+import static org.clusterarium.embeddednode.config.EventClass.SORTED_SET;
+import static org.clusterarium.embeddednode.config.EventClass.STREAM;
+import static org.clusterarium.embeddednode.config.EventClass.STRING;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.clusterarium.embeddednode.config.EventClass;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
+
+/**
+ * The keyspace events of a command that has changed something. Most follow from its words, or from the words that replicas get in its place. A
+ * command whose words do not tell, such as DEL with several keys, calls {@link Databases#event} itself.
+ */
+public record CommandEvents(Databases keyspace, int db) {
+    /** Their events have their own names, although replicas get other commands. */
+    private static final Set<String> AS_SENT = Set.of("incrbyfloat", "hincrbyfloat", "spop");
+
+    private static final Set<String> OWN_EVENTS = Set.of("del", "unlink", "xreadgroup", "xclaim", "xautoclaim");
+    private static final Set<String> EXPIRY_OPTIONS = Set.of("ex", "px", "exat", "pxat");
+
+    /** @param instead what replicas get in place of the call; empty if they get the call */
+    public void executed(Command command, byte[][] args, List<byte[][]> instead) {
+        String name = command.spec().name();
+        if (name.equals("sort") || name.startsWith("georadius")) {
+            List<byte[]> keys = command.keys(args);
+            boolean sorts = name.equals("sort");
+            stored(sorts ? LIST : SORTED_SET, sorts ? "sortstore" : "georadiusstore", keys.get(keys.size() - 1));
+        } else if (args.length > 1 && !OWN_EVENTS.contains(name)) {
+            if (instead.isEmpty() || AS_SENT.contains(name)) {
+                of(name, args);
+            } else {
+                instead.forEach(words -> of(word(words[0]), words));
+            }
+        }
+    }
+
+    private static String word(byte[] argument) {
+        return Arguments.printable(argument, 32).toLowerCase(Locale.ROOT);
+    }
+
+    private void of(String name, byte[][] args) {
+        byte[] key = args[1];
+        switch (name) {
+            case "del", "persist", "restore" -> tell(GENERIC, name, key);
+            case "restore-asking" -> tell(GENERIC, "restore", key);
+            case "pexpireat" -> tell(GENERIC, "expire", key);
+            case "set", "setnx" -> set(args);
+            case "mset", "msetnx" -> {
+                for (int at = 1; at < args.length; at += 2) {
+                    tell(STRING, "set", args[at]);
+                }
+            }
+            case "append", "setrange", "incrbyfloat", "setbit", "pfadd" -> tell(STRING, name, key);
+            case "incr", "decr", "incrby", "decrby" -> tell(STRING, "incrby", key);
+            case "bitfield" -> tell(STRING, "setbit", key);
+            case "pfmerge" -> tell(STRING, "pfadd", key);
+            case "bitop" -> stored(STRING, "set", args[2]);
+            case "xdel", "xtrim", "xsetid" -> tell(STREAM, name, key);
+            case "xgroup|create", "xgroup|setid", "xgroup|destroy", "xgroup|createconsumer", "xgroup|delconsumer" ->
+                tell(STREAM, name.replace('|', '-'), args[2]);
+            default -> ofCollection(name, args, key);
+        }
+    }
+
+    private void ofCollection(String name, byte[][] args, byte[] key) {
+        switch (name) {
+            case "lpush", "rpush", "lpushx", "rpushx" -> tell(LIST, name.replace("x", ""), key);
+            case "linsert", "lset" -> tell(LIST, name, key);
+            case "lpop", "rpop", "lrem", "ltrim" -> removed(LIST, name, key);
+            case "rpoplpush" -> moved(args, false, true);
+            case "lmove" -> moved(args, Arguments.is(args[3], "left"), Arguments.is(args[4], "left"));
+            case "hset", "hsetnx", "hmset" -> tell(HASH, "hset", key);
+            case "hincrby", "hincrbyfloat", "hpersist" -> tell(HASH, name, key);
+            case "hsetex" -> {
+                tell(HASH, "hset", key);
+                if (Arrays.stream(args, 2, 5).anyMatch(option -> Arguments.is(option, "pxat"))) {
+                    tell(HASH, "hexpire", key);
+                }
+            }
+            case "hpexpireat" -> tell(HASH, "hexpire", key);
+            case "hdel" -> removed(HASH, name, key);
+            case "sadd" -> tell(SET, name, key);
+            case "srem", "spop" -> removed(SET, name, key);
+            case "sinterstore", "sunionstore", "sdiffstore" -> stored(SET, name, key);
+            case "zrem", "zpopmin", "zpopmax", "zremrangebyrank", "zremrangebyscore", "zremrangebylex" ->
+                removed(SORTED_SET, name, key);
+            case "zinterstore", "zunionstore", "zdiffstore", "zrangestore", "geosearchstore" ->
+                stored(SORTED_SET, name, key);
+            default -> {}
+        }
+    }
+
+    private void set(byte[][] args) {
+        tell(STRING, "set", args[1]);
+        if (Arrays.stream(args, 3, args.length).anyMatch(option -> EXPIRY_OPTIONS.contains(word(option)))) {
+            tell(GENERIC, "expire", args[1]);
+        }
+    }
+
+    private void moved(byte[][] args, boolean fromLeft, boolean toLeft) {
+        tell(LIST, toLeft ? "lpush" : "rpush", args[2]);
+        removed(LIST, fromLeft ? "lpop" : "rpop", args[1]);
+    }
+
+    /** Elements were removed; the last one takes the key with it. */
+    public void removed(EventClass kind, String event, byte[] key) {
+        tell(kind, event, key);
+        if (!keyspace.db(db).isStored(key)) {
+            tell(GENERIC, "del", key);
+        }
+    }
+
+    /** A result was stored; an empty one deletes the key. */
+    private void stored(EventClass kind, String event, byte[] key) {
+        boolean exists = keyspace.db(db).isStored(key);
+        tell(exists ? kind : GENERIC, exists ? event : "del", key);
+    }
+
+    private void tell(EventClass kind, String event, byte[] key) {
+        keyspace.event(db, kind, event, key);
+    }
+}

@@ -1,0 +1,114 @@
+package org.clusterarium.embeddednode.data.command;
+
+import java.math.BigDecimal;
+import org.clusterarium.embeddednode.resp.DoubleText;
+import org.clusterarium.embeddednode.resp.ReplyWriter;
+
+/** A place on the earth, in degrees. A sorted set keeps it as a geohash of 52 bits (geohash.c). */
+record GeoPoint(double longitude, double latitude) {
+    static final double MOST_LONGITUDE = 180;
+
+    /** The Mercator projection ends here. */
+    static final double MOST_LATITUDE = 85.05112878;
+
+    static final double EARTH_RADIUS_METERS = 6372797.560856;
+    static final double RADIANS_PER_DEGREE = Math.PI / 180;
+
+    /** Bits of each coordinate in a score. */
+    static final int BITS = 26;
+
+    private static final String ALPHABET = "0123456789bcdefghjkmnpqrstuvwxyz";
+
+    /** Reads longitude and latitude from two arguments. */
+    static GeoPoint parse(byte[][] args, int at) {
+        GeoPoint point = new GeoPoint(
+                number(args[at], "value is not a valid float"), number(args[at + 1], "value is not a valid float"));
+        if (Math.abs(point.longitude) > MOST_LONGITUDE || Math.abs(point.latitude) > MOST_LATITUDE) {
+            throw new CommandError("ERR invalid longitude,latitude pair " + DoubleText.fixed(point.longitude, 6) + ","
+                    + DoubleText.fixed(point.latitude, 6));
+        }
+        return point;
+    }
+
+    static double number(byte[] argument, String problem) {
+        double number = DoubleText.exact(argument);
+        if (Double.isNaN(number)) {
+            throw new CommandError("ERR " + problem);
+        }
+        return number;
+    }
+
+    /** The middle of the cell of a score. */
+    static GeoPoint of(double score) {
+        long hash = (long) score;
+        long column = 0;
+        long row = 0;
+        for (int bit = 0; bit < Integer.SIZE; bit++) {
+            row |= (hash >> 2 * bit & 1) << bit;
+            column |= (hash >> 2 * bit + 1 & 1) << bit;
+        }
+        return new GeoPoint(middle(column, MOST_LONGITUDE), middle(row, MOST_LATITUDE));
+    }
+
+    private static double middle(long cell, double most) {
+        return Math.min(most, (edge(cell, BITS, most) + edge(cell + 1, BITS, most)) / 2);
+    }
+
+    /** The lower edge of a row or column, on an axis from {@code -most} to {@code most} that is divided {@code bits} times. */
+    static double edge(long cell, int bits, double most) {
+        return -most + (double) cell / (1L << bits) * (2 * most);
+    }
+
+    static long cell(double degrees, int bits, double most) {
+        return (long) ((degrees + most) / (2 * most) * (1L << bits));
+    }
+
+    static long interleave(long column, long row) {
+        long hash = 0;
+        for (int bit = 0; bit <= BITS; bit++) {
+            hash |= (row >> bit & 1) << 2 * bit | (column >> bit & 1) << 2 * bit + 1;
+        }
+        return hash;
+    }
+
+    long score() {
+        return hash(MOST_LATITUDE);
+    }
+
+    private long hash(double mostLatitude) {
+        return interleave(cell(longitude, BITS, MOST_LONGITUDE), cell(latitude, BITS, mostLatitude));
+    }
+
+    /** The standard geohash, which reaches to the poles. There are no bits for its last letter. */
+    String geohash() {
+        long hash = hash(90);
+        StringBuilder text = new StringBuilder();
+        for (int shift = 2 * BITS - 5; shift > 0; shift -= 5) {
+            text.append(ALPHABET.charAt((int) (hash >> shift & 31)));
+        }
+        return text.append('0').toString();
+    }
+
+    /** By the haversine formula. */
+    double metersTo(GeoPoint other) {
+        double from = latitude * RADIANS_PER_DEGREE;
+        double to = other.latitude * RADIANS_PER_DEGREE;
+        double across = Math.sin((other.longitude * RADIANS_PER_DEGREE - longitude * RADIANS_PER_DEGREE) / 2);
+        if (across == 0) {
+            return EARTH_RADIUS_METERS * Math.abs(to - from);
+        }
+        double along = Math.sin((to - from) / 2);
+        return 2
+                * EARTH_RADIUS_METERS
+                * Math.asin(Math.sqrt(along * along + Math.cos(from) * Math.cos(to) * across * across));
+    }
+
+    void write(ReplyWriter reply) {
+        reply.array(2);
+        for (double degrees : new double[] {longitude, latitude}) {
+            reply.floating(new BigDecimal(DoubleText.fixed(degrees, 17))
+                    .stripTrailingZeros()
+                    .toPlainString());
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package org.clusterarium.embeddednode.data.command;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
+import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
+import org.jspecify.annotations.Nullable;
+
+/** The arguments of GEOSEARCH, GEORADIUS and their variants, in the order in which redis-server complains about them (georadiusGeneric, geo.c). */
+final class GeoSearch {
+    private final byte[][] args;
+    private final String name;
+    private final @Nullable SortedSetValue set;
+    private int at;
+
+    /** The option that gave the center, and the one that gave the size; empty while there is none. */
+    private String from = "";
+
+    private String by = "";
+    private GeoPoint center = new GeoPoint(0, 0);
+    private double halfWidth;
+    private double halfHeight;
+    private int order;
+    private long count;
+    private boolean any;
+
+    double metersPerUnit = 1;
+    boolean withDistance;
+    boolean withHash;
+    boolean withCoordinates;
+    byte @Nullable [] destination;
+    boolean storesDistance;
+
+    /** @param set null if the key does not exist */
+    GeoSearch(String name, byte[][] args, @Nullable SortedSetValue set) {
+        this.name = name;
+        this.args = args;
+        this.set = set;
+        at = source(name) + 1;
+        if (name.equals("geosearchstore")) {
+            destination = args[1];
+        } else if (name.startsWith("georadiusbymember") && set == null) {
+            at += 3;
+        } else if (name.startsWith("georadius")) {
+            center(name.startsWith("georadiusbymember") ? "frommember" : "fromlonlat");
+            size("byradius");
+        }
+        while (at < args.length) {
+            option(Arguments.text(args[at++]).toLowerCase(Locale.ROOT));
+        }
+        check();
+    }
+
+    /** The place of the key that is searched. */
+    static int source(String name) {
+        return name.equals("geosearchstore") ? 2 : 1;
+    }
+
+    static double metersPer(byte[] unit) {
+        return switch (Arguments.text(unit).toLowerCase(Locale.ROOT)) {
+            case "m" -> 1;
+            case "km" -> 1000;
+            case "ft" -> 0.3048;
+            case "mi" -> 1609.34;
+            default -> throw new CommandError("ERR unsupported unit provided. please use M, KM, FT, MI");
+        };
+    }
+
+    private static void require(boolean right, String problem) {
+        if (!right) {
+            throw new CommandError("ERR " + problem);
+        }
+    }
+
+    /** The option is allowed here, and that many arguments follow. */
+    private void expect(boolean allowed, int arguments) {
+        require(allowed && at + arguments <= args.length, "syntax error");
+    }
+
+    private void option(String option) {
+        boolean searches = name.startsWith("geosearch");
+        switch (option) {
+            case "withdist" -> withDistance = true;
+            case "withhash" -> withHash = true;
+            case "withcoord" -> withCoordinates = true;
+            case "any" -> any = true;
+            case "asc" -> order = 1;
+            case "desc" -> order = -1;
+            case "count" -> {
+                expect(true, 1);
+                count = Arguments.integer(args[at++]);
+                require(count > 0, "COUNT must be > 0");
+            }
+            case "store", "storedist" -> {
+                storesDistance = option.equals("storedist");
+                expect(searches ? storesDistance && destination != null : !name.endsWith("_ro"), searches ? 0 : 1);
+                destination = searches ? destination : args[at++];
+            }
+            case "frommember", "fromlonlat" -> {
+                expect(searches && (from.isEmpty() || from.equals(option)), option.equals("frommember") ? 1 : 2);
+                center(option);
+            }
+            case "byradius", "bybox" -> {
+                expect(searches && (by.isEmpty() || by.equals(option)), option.equals("byradius") ? 2 : 3);
+                size(option);
+            }
+            default -> throw CommandError.syntax();
+        }
+    }
+
+    private void center(String option) {
+        from = option;
+        if (option.equals("fromlonlat")) {
+            center = GeoPoint.parse(args, at++);
+        } else if (set != null) {
+            ScoredMember member = set.find(args[at]);
+            if (member == null) {
+                throw new CommandError("ERR could not decode requested zset member");
+            }
+            center = GeoPoint.of(member.score());
+        }
+        at++;
+    }
+
+    private void size(String option) {
+        by = option;
+        if (option.equals("bybox")) {
+            halfWidth = GeoPoint.number(args[at++], "need numeric width") / 2;
+            halfHeight = GeoPoint.number(args[at++], "need numeric height") / 2;
+            require(halfWidth >= 0 && halfHeight >= 0, "height or width cannot be negative");
+        } else {
+            halfWidth = GeoPoint.number(args[at++], "need numeric radius");
+            halfHeight = halfWidth;
+            require(halfWidth >= 0, "radius cannot be negative");
+        }
+        metersPerUnit = metersPer(args[at++]);
+    }
+
+    private void check() {
+        boolean searches = name.startsWith("geosearch");
+        require(
+                destination == null || !(withDistance || withHash || withCoordinates),
+                (searches ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
+                        + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
+        require(
+                !searches || !from.isEmpty(),
+                "exactly one of FROMMEMBER or FROMLONLAT can be specified for " + Arguments.text(args[0]));
+        require(
+                !searches || !by.isEmpty(),
+                "exactly one of BYRADIUS and BYBOX can be specified for " + Arguments.text(args[0]));
+        require(!any || count > 0, "the ANY argument requires COUNT argument");
+    }
+
+    List<GeoArea.Found> run() {
+        if (set == null) {
+            return List.of();
+        }
+        GeoArea area = new GeoArea(center, halfWidth * metersPerUnit, halfHeight * metersPerUnit, by.equals("bybox"));
+        List<GeoArea.Found> found = area.search(set, any ? count : Long.MAX_VALUE);
+        if (order != 0 || (count > 0 && !any)) {
+            Comparator<GeoArea.Found> nearest = Comparator.comparingDouble(GeoArea.Found::meters);
+            found.sort(order < 0 ? nearest.reversed() : nearest);
+        }
+        return count > 0 && count < found.size() ? found.subList(0, (int) count) : found;
+    }
+}

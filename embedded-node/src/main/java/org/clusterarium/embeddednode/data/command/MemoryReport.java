@@ -1,0 +1,99 @@
+package org.clusterarium.embeddednode.data.command;
+
+import static org.clusterarium.embeddednode.data.command.InfoSections.field;
+
+import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.core.CommandCall;
+import org.clusterarium.embeddednode.core.HostFacts;
+import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
+import org.clusterarium.embeddednode.resp.DoubleText;
+import org.clusterarium.embeddednode.resp.ReplyWriter;
+
+/** INFO memory and MEMORY STATS. The figures are this node's own estimates, because it may share its process with others; "rss" is the process's heap. */
+final class MemoryReport {
+    /** Decoder, reply buffer and socket of a client without traffic. */
+    private static final int CLIENT_BYTES = 2048;
+
+    /** Bytes by their use. */
+    private record Use(long dataset, long backlog, long clients, long replicas) {
+        long total() {
+            return dataset + overhead();
+        }
+
+        long overhead() {
+            return backlog + clients + replicas;
+        }
+    }
+
+    private final NodeEnvironment node;
+    private final Databases keyspace;
+    private final HostFacts host;
+    private long peak;
+
+    MemoryReport(NodeEnvironment node, Databases keyspace, HostFacts host) {
+        this.node = node;
+        this.keyspace = keyspace;
+        this.host = host;
+    }
+
+    private Use measure() {
+        long replicas =
+                node.clients().all().stream().filter(client -> client.isReplica).count();
+        Use use = new Use(
+                keyspace.memoryBytes(),
+                node.replication().backlogBytes(),
+                (node.clients().all().size() - replicas) * CLIENT_BYTES,
+                replicas * CLIENT_BYTES);
+        peak = Math.max(peak, use.total());
+        return use;
+    }
+
+    private static double percent(long part, long whole) {
+        return 100.0 * part / Math.max(1, whole);
+    }
+
+    private static void bytes(StringBuilder text, String name, long bytes) {
+        field(text, name, bytes);
+        field(text, name + "_human", InfoCommand.human(bytes));
+    }
+
+    void info(StringBuilder text) {
+        Use use = measure();
+        bytes(text, "used_memory", use.total());
+        bytes(text, "used_memory_rss", host.committedMemoryBytes());
+        bytes(text, "used_memory_peak", peak);
+        field(text, "used_memory_peak_perc", DoubleText.fixed(percent(use.total(), peak), 2) + "%");
+        field(text, "used_memory_overhead", use.overhead());
+        field(text, "used_memory_dataset", use.dataset());
+        field(text, "used_memory_dataset_perc", DoubleText.fixed(percent(use.dataset(), use.total()), 2) + "%");
+        field(text, "mem_clients_normal", use.clients());
+        field(text, "mem_clients_slaves", use.replicas());
+        field(text, "mem_replication_backlog", use.backlog());
+        field(text, "mem_total_replication_buffers", use.backlog());
+        bytes(text, "total_system_memory", host.systemMemoryBytes());
+        bytes(text, "maxmemory", node.config().get(Directives.MAXMEMORY));
+        field(text, "maxmemory_policy", "noeviction");
+        field(text, "mem_allocator", "jvm");
+        InfoSections.never(text, "active_defrag_running lazyfree_pending_objects lazyfreed_objects");
+    }
+
+    void stats(CommandCall call) {
+        Use use = measure();
+        ReplyWriter reply = call.reply();
+        reply.map(11);
+        reply.field("peak.allocated", peak);
+        reply.field("total.allocated", use.total());
+        reply.field("replication.backlog", use.backlog());
+        reply.field("clients.slaves", use.replicas());
+        reply.field("clients.normal", use.clients());
+        reply.field("overhead.total", use.overhead());
+        reply.field("keys.count", keyspace.size());
+        reply.field("keys.bytes-per-key", keyspace.size() == 0 ? 0 : use.total() / keyspace.size());
+        reply.field("dataset.bytes", use.dataset());
+        reply.bulk("dataset.percentage");
+        reply.floating(percent(use.dataset(), use.total()));
+        reply.bulk("peak.percentage");
+        reply.floating(percent(use.total(), peak));
+    }
+}

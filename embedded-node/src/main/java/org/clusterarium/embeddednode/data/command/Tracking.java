@@ -1,0 +1,182 @@
+package org.clusterarium.embeddednode.data.command;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.core.Client;
+import org.clusterarium.embeddednode.core.CommandFlag;
+import org.clusterarium.embeddednode.core.ServerEnvironment;
+import org.clusterarium.embeddednode.core.TrackingMode;
+import org.clusterarium.embeddednode.resp.ReplyWriter;
+import org.jspecify.annotations.Nullable;
+
+/** Tells clients that keys in their caches have changed (tracking.c). As in Redis, the database of a key does not count. */
+public final class Tracking {
+    private static final byte[] CHANNEL = Arguments.bytes("__redis__:invalidate");
+
+    private final ServerEnvironment node;
+    private final Map<Long, Client> clients = new LinkedHashMap<>();
+
+    /** Ids of the clients that have read each key, oldest key first. A character stands for a byte. */
+    private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
+
+    private boolean flushed;
+
+    public Tracking(ServerEnvironment node) {
+        this.node = node;
+    }
+
+    public boolean isOn() {
+        return !clients.isEmpty();
+    }
+
+    void begin(Client client, TrackingMode mode) {
+        client.tracking = mode;
+        clients.put(client.id(), client);
+    }
+
+    /** CLIENT TRACKING OFF, RESET, or the connection is gone. */
+    public void forget(Client client) {
+        client.tracking = null;
+        if (clients.remove(client.id()) != null && clients.isEmpty()) {
+            readers.clear();
+        }
+    }
+
+    /** A command of a client that tracks, or of its script, has run with those keys. */
+    public void executed(Client client, TrackingMode mode, Command command, List<byte[]> keys) {
+        boolean wanted = mode.optIn ? mode.exception : !mode.exception;
+        if (!wanted || mode.broadcast || !command.spec().is(CommandFlag.READONLY) || command.runsScript) {
+            return;
+        }
+        for (byte[] key : keys) {
+            readers.computeIfAbsent(text(key), name -> new LinkedHashSet<>()).add(client.id());
+        }
+    }
+
+    private static String text(byte[] key) {
+        return new String(key, StandardCharsets.ISO_8859_1);
+    }
+
+    /** @param byServer whether no client has asked for the change, so that NOLOOP does not hide it */
+    void changed(byte[] key, boolean byServer) {
+        invalidate(key, byServer);
+        for (Client client : clients.values()) {
+            TrackingMode mode = client.tracking;
+            if (mode != null && wants(client, mode, byServer)) {
+                mode.prefixes.forEach((prefix, keys) -> {
+                    if (begins(key, prefix)) {
+                        keys.add(key);
+                    }
+                });
+            }
+        }
+    }
+
+    static boolean begins(byte[] key, byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(Arrays.copyOf(key, prefix.length), prefix);
+    }
+
+    private static boolean wants(Client client, TrackingMode mode, boolean byServer) {
+        return byServer || !mode.noLoop || client.running.length == 0;
+    }
+
+    private void invalidate(byte[] key, boolean byServer) {
+        Set<Long> ids = readers.remove(text(key));
+        for (long id : ids == null ? Set.<Long>of() : ids) {
+            Client client = clients.get(id);
+            TrackingMode mode = client == null ? null : client.tracking;
+            if (client != null && mode != null && !mode.broadcast && wants(client, mode, byServer)) {
+                send(client, mode, List.of(key));
+            }
+        }
+    }
+
+    /** A database is emptied or exchanged. */
+    public void cleared() {
+        flushed = isOn();
+    }
+
+    /** A command has ended. One message stands for all the databases that it has emptied. */
+    public void sendFlush() {
+        if (flushed) {
+            flushed = false;
+            readers.clear();
+            forEach((client, mode) -> send(client, mode, null));
+        }
+    }
+
+    /** A step ends: sends the broadcasts, and forgets the oldest keys if there are too many. */
+    public void sendPending() {
+        sendFlush();
+        long most = node.config().get(Directives.TRACKING_TABLE_MAX_KEYS);
+        while (most > 0 && readers.size() > most) {
+            invalidate(readers.keySet().iterator().next().getBytes(StandardCharsets.ISO_8859_1), true);
+        }
+        forEach((client, mode) -> mode.prefixes.values().forEach(keys -> {
+            if (!keys.isEmpty()) {
+                send(client, mode, keys);
+                keys.clear();
+            }
+        }));
+    }
+
+    private void forEach(BiConsumer<Client, TrackingMode> action) {
+        for (Client client : clients.values()) {
+            if (client.tracking != null) {
+                action.accept(client, client.tracking);
+            }
+        }
+    }
+
+    /** @param keys null for all */
+    private void send(Client client, TrackingMode mode, @Nullable Collection<byte[]> keys) {
+        Client receiver = mode.redirect == 0 ? client : node.clients().byId(-mode.redirect);
+        ReplyWriter frame = new ReplyWriter();
+        frame.protocol((receiver == null ? client : receiver).reply().protocol());
+        if (receiver == null) {
+            mode.brokenRedirect = true;
+            if (frame.protocol() > 2) {
+                frame.push(2);
+                frame.field("tracking-redir-broken", mode.redirect);
+                node.clients().push(client, frame.take());
+            }
+            return;
+        } else if (frame.protocol() > 2) {
+            frame.push(2);
+            frame.bulk("invalidate");
+        } else if (mode.redirect != 0 && receiver.isSubscriber()) {
+            frame.push(3);
+            frame.field("message", CHANNEL);
+        } else {
+            return;
+        }
+        if (keys == null) {
+            frame.nullBulk();
+        } else {
+            frame.array(keys.size());
+            keys.forEach(frame::bulk);
+        }
+        node.clients().push(receiver, frame.take());
+    }
+
+    /** Its lines of INFO stats. */
+    public void info(StringBuilder text) {
+        Set<byte[]> prefixes = new TreeSet<>(Arrays::compareUnsigned);
+        forEach((client, mode) -> prefixes.addAll(mode.prefixes.keySet()));
+        InfoSections.field(text, "tracking_total_keys", readers.size());
+        InfoSections.field(
+                text,
+                "tracking_total_items",
+                readers.values().stream().mapToLong(Set::size).sum());
+        InfoSections.field(text, "tracking_total_prefixes", prefixes.size());
+    }
+}
