@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Area;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -42,19 +45,36 @@ public record Incident(
         return endMicros.isPresent() && facts.stream().noneMatch(IncidentFact.NotWatched.class::isInstance);
     }
 
+    /** Whether writes were refused, and the end of that was not seen. */
+    public boolean isRefusing() {
+        return refusals().anyMatch(fact -> fact.untilMicros().isEmpty());
+    }
+
     /** The longest time in which writes were seen to be refused, in microseconds; empty if they were not, or if that has not ended. */
     public OptionalLong refusalMicros() {
-        List<IncidentFact.Lasting> refusals = facts.stream()
-                .filter(fact -> fact instanceof IncidentFact.WritesRefused
-                        || fact instanceof IncidentFact.ClusterDown
-                        || (fact instanceof IncidentFact.Found found
-                                && found.finding().state() == HealthState.OUTAGE))
-                .map(IncidentFact.Lasting.class::cast)
-                .toList();
-        return refusals.stream().anyMatch(fact -> fact.untilMicros().isEmpty())
+        return isRefusing()
                 ? OptionalLong.empty()
-                : refusals.stream()
+                : refusals()
                         .mapToLong(fact -> fact.untilMicros().getAsLong() - fact.timeMicros())
                         .max();
+    }
+
+    private Stream<IncidentFact.Lasting> refusals() {
+        return facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.WritesRefused
+                        || fact instanceof IncidentFact.ClusterDown
+                        || (fact instanceof IncidentFact.Found found && refusesWrites(found.finding())))
+                .map(IncidentFact.Lasting.class::cast);
+    }
+
+    /** Not every outage does: two masters of one data set both accept writes. */
+    private static boolean refusesWrites(Finding finding) {
+        return switch (finding) {
+            case Finding.SlotsOfFailedOwner slots -> true;
+            case Finding.SlotsOfLostOwner slots -> true;
+            case Finding.SlotsWithoutOwner slots -> true;
+            case Finding.ClusterDown down -> true;
+            default -> finding.state() == HealthState.OUTAGE && finding.area() == Area.SERVICE;
+        };
     }
 }

@@ -221,6 +221,17 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void twoMastersAreAnOutageInWhichNoWriteIsRefused() {
+        findings = List.of(new Finding.SplitMasters(List.of(M1, R1)));
+        poll(4);
+        findings = List.of();
+        poll(10);
+
+        assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
+        assertThat(only().refusalMicros()).isEmpty();
+    }
+
+    @Test
     void aFailureHoursAfterAnotherIsAnIncidentOfItsOwn() {
         poll(3);
         dead = Set.of(R1);

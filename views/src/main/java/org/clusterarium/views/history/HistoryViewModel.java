@@ -233,9 +233,17 @@ public final class HistoryViewModel {
         }
     }
 
+    /** An incident is recorded some seconds after its events. */
+    private boolean hasNews() {
+        return subject.filter(one -> !one.timeline()
+                        .events(askedMicros - LEAST_REST_MICROS, Long.MAX_VALUE)
+                        .isEmpty())
+                .isPresent();
+    }
+
     private boolean isStale() {
         long rest = Math.clamp(period().spanMicros() / PIXELS, LEAST_REST_MICROS, MOST_REST_MICROS);
-        return nowMicros() - rest >= askedMicros
+        return (nowMicros() - rest >= askedMicros || (nowMicros() - LEAST_REST_MICROS >= askedMicros && hasNews()))
                 && (period().toMicros() > askedMicros || problem.get().isPresent());
     }
 

@@ -120,7 +120,7 @@ public final class HistoryWords {
             return text(
                     "headline.refused", when, duration(incident.refusalMicros().getAsLong()));
         }
-        if (Review.isRefusing(incident)) {
+        if (incident.isRefusing()) {
             return text(incident.endMicros().isEmpty() ? "headline.refusing" : "headline.stopped", when);
         }
         if (incident.facts().stream().anyMatch(IncidentFact.MasterFailed.class::isInstance)) {

@@ -7,7 +7,6 @@ import org.clusterarium.model.history.Chart;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
-import org.clusterarium.model.incident.IncidentFact;
 
 /**
  * What the history tells about a period.
@@ -41,14 +40,7 @@ public record Review(
                 .or(this::worst);
     }
 
-    /** Whether clients could not write, and the end of that was not seen. */
-    static boolean isRefusing(Incident incident) {
-        return incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.WritesRefused || fact instanceof IncidentFact.ClusterDown)
-                .anyMatch(fact -> ((IncidentFact.Lasting) fact).untilMicros().isEmpty());
-    }
-
     private static long refusedMicros(Incident incident) {
-        return isRefusing(incident) ? Long.MAX_VALUE : incident.refusalMicros().orElse(0);
+        return incident.isRefusing() ? Long.MAX_VALUE : incident.refusalMicros().orElse(0);
     }
 }
