@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.DataFormatException;
@@ -102,7 +103,7 @@ final class Block {
         for (int column = 1; column < isDeflated.length; column++) {
             long[] numbers = column(column);
             for (int row = 0; row < rows; row++) {
-                all.get(times[row])[column - 1] = numbers[row];
+                Objects.requireNonNull(all.get(times[row]))[column - 1] = numbers[row];
             }
         }
         return all;

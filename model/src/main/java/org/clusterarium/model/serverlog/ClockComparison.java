@@ -98,11 +98,12 @@ final class ClockComparison {
         Queue<LoggedServer> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty()) {
             LoggedServer one = next.remove();
-            differences.get(one).forEach((other, found) -> {
+            long ahead = group.getOrDefault(one, 0L);
+            differences.getOrDefault(one, Map.of()).forEach((other, found) -> {
                 if (!group.containsKey(other)) {
                     Collections.sort(found);
                     long median = found.get(found.size() / 2);
-                    group.put(other, group.get(one) + (Math.abs(median) < TOLERANCE_MICROS ? 0 : median));
+                    group.put(other, ahead + (Math.abs(median) < TOLERANCE_MICROS ? 0 : median));
                     next.add(other);
                 }
             });

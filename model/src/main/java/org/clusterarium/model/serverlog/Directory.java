@@ -3,6 +3,7 @@ package org.clusterarium.model.serverlog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,8 +45,7 @@ final class Directory {
     }
 
     private NodeId id(LoggedServer server, NodeAddress address) {
-        boolean isNamed = server.id != null && (isCluster || server.isSentinel());
-        if (isNamed) {
+        if (server.id != null && (isCluster || server.isSentinel())) {
             return new NodeId(server.id);
         }
         boolean isKnown = !address.host().isEmpty() && address.port() != 0;
@@ -92,7 +92,7 @@ final class Directory {
     }
 
     NodeId of(LoggedServer server) {
-        return ids.get(server);
+        return Objects.requireNonNull(ids.get(server));
     }
 
     /** Whether the node's own log was read. */

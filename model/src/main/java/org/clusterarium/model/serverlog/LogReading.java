@@ -3,6 +3,7 @@ package org.clusterarium.model.serverlog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -69,7 +70,8 @@ public final class LogReading {
         replay.run(from, said, silences);
         if (!described.assignedSlots().isEmpty()) {
             Map<NodeId, Member> owners = members();
-            firstOwners(replay.events()).forEach((node, slots) -> owners.get(node).slots = slots);
+            firstOwners(replay.events())
+                    .forEach((node, slots) -> Objects.requireNonNull(owners.get(node)).slots = slots);
             replay = new LogReplay(directory, owners, new MomentMaker(Shape.CLUSTER));
             replay.run(from, said, silences);
         }

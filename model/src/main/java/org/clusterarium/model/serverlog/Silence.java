@@ -79,14 +79,14 @@ record Silence(long micros, NodeId node, boolean isOver) {
 
         private void fell(NodeId node, long latest) {
             Long since = lost.remove(node);
-            if (since != null && since <= latest && silent.put(node, true) != Boolean.TRUE) {
+            if (since != null && since <= latest && !Boolean.TRUE.equals(silent.put(node, true))) {
                 found.add(new Silence(since, node, false));
             }
         }
 
         private void rose(Statement one) {
             lost.remove(one.by());
-            if (silent.put(one.by(), false) == Boolean.TRUE) {
+            if (Boolean.TRUE.equals(silent.put(one.by(), false))) {
                 found.add(new Silence(one.micros(), one.by(), true));
             }
         }
