@@ -24,6 +24,7 @@ public final class DetailsScroll extends ScrollPane {
     /** Scrolls until this part of the content is the first one seen, or the last page is. */
     public void reveal(Node part) {
         wanted = part;
+        seenHeight = 0;
         requestLayout();
     }
 
