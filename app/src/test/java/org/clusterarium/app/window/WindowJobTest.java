@@ -58,18 +58,20 @@ class WindowJobTest {
                         view.viewModel().moment().snapshot().get().health().ok()));
         assertThat(onWindowThread(() -> view.lookupAll(".button").stream().anyMatch(ButtonBase.class::isInstance)))
                 .isTrue();
-        onWindowThread(() -> {
+        // the first theme is that of the system
+        Theme chosen = onWindowThread(() -> {
             view.viewModel().switchTheme();
-            return true;
+            return view.viewModel().settings().theme();
         });
         Eventually.isTrue(
                 "the theme is remembered before the window closes",
-                () -> new SettingsFile(folder.resolve("settings.json"))
-                                .load()
-                                .settings()
-                                .window()
-                                .theme()
-                        == Theme.LIGHT);
+                () -> Files.exists(folder.resolve("settings.json"))
+                        && new SettingsFile(folder.resolve("settings.json"))
+                                        .load()
+                                        .settings()
+                                        .window()
+                                        .theme()
+                                == chosen);
         onWindowThread(() -> view.viewModel().moment().deployment().get().orElseThrow())
                 .lab()
                 .orElseThrow()
