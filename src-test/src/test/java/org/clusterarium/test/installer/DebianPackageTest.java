@@ -32,8 +32,9 @@ class DebianPackageTest {
             Map.of("x-clusterarium-recording", "clusterarium", "x-clusterarium-plan", "clusterarium-plan");
 
     private static final List<String> LIBRARIES = List.of("lettuce-core", "javafx-controls", "netty-common", "picocli");
-    /** The first three colours of shards in the dark theme. */
-    private static final List<Integer> SHARDS = List.of(0x4c93ff, 0xd6bcff, 0x23a094);
+    /** The first three colours of shards in each theme. The first start takes the theme of the system. */
+    private static final List<List<Integer>> SHARDS =
+            List.of(List.of(0x4c93ff, 0xd6bcff, 0x23a094), List.of(0x2a74d8, 0x59309c, 0x0b857a));
 
     @TempDir
     Path home;
@@ -162,7 +163,7 @@ class DebianPackageTest {
                 return false;
             }
             BufferedImage screen = ImageIO.read(picture.toFile());
-            return SHARDS.stream().allMatch(colour -> pixels(screen, colour) > 300);
+            return SHARDS.stream().anyMatch(theme -> theme.stream().allMatch(colour -> pixels(screen, colour) > 300));
         } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {
