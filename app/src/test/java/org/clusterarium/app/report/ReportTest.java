@@ -163,7 +163,8 @@ class ReportTest {
     @Test
     void bothFormatsTellTheIncidentAndWhatIsUnknown() throws IOException {
         for (ReportFormat format : ReportFormat.values()) {
-            assertThat(text(report(), format))
+            // the search for a subsequence would take hours in the megabyte of the replay
+            assertThat(text(report(), format).replaceAll("srcdoc=\"[^\"]*\"", ""))
                     .containsSubsequence(
                             "Report on payments",
                             "writes stopped for 7.9 s at 00:30.",

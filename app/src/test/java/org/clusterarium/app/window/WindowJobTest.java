@@ -43,9 +43,10 @@ class WindowJobTest {
         properties.setProperty(SettingsLocation.PROPERTY, folder.toString());
         StringWriter err = new StringWriter();
         Jobs.Console console = new Jobs.Console(new PrintWriter(err), new PrintWriter(err), false);
-        CompletableFuture<Integer> exit =
-                CompletableFuture.supplyAsync(() -> new WindowJob(properties, Map.of(), console)
-                        .run(new LabOptions(3, 3, 1, port, 5_000), settings -> new Opening.Lab()));
+        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
+                () -> new WindowJob(properties, Map.of(), console)
+                        .run(new LabOptions(3, 3, 1, port, 5_000), settings -> new Opening.Lab()),
+                task -> Thread.ofPlatform().daemon().start(task));
 
         Eventually.isTrue(
                 "the window is open",
