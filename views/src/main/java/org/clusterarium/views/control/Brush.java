@@ -93,11 +93,18 @@ public final class Brush {
         if (width(text, lettering) <= width) {
             return text;
         }
-        int length = text.length();
-        while (length > 0 && width(text.substring(0, length) + "…", lettering) > width) {
-            length--;
+        // by halving: letter by letter, the names of a thousand nodes stopped the window for minutes
+        int fits = 0;
+        int tooLong = text.length();
+        while (tooLong - fits > 1) {
+            int middle = (fits + tooLong) / 2;
+            if (width(text.substring(0, middle) + "…", lettering) <= width) {
+                fits = middle;
+            } else {
+                tooLong = middle;
+            }
         }
-        return text.substring(0, length) + "…";
+        return text.substring(0, fits) + "…";
     }
 
     /** Writes a text, vertically centred on y. */

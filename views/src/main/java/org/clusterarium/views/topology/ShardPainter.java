@@ -16,6 +16,9 @@ import org.clusterarium.views.words.Quantities;
 
 /** Draws a cluster by shard. A disc is a master, a ring a replica, a dashed ring with a cross a node that does not answer. */
 final class ShardPainter {
+    /** More names than the widest line holds, so that it still ends with an ellipsis. */
+    private static final int MOST_NAMED = 200;
+
     private static final double LINE = 17;
 
     private final Brush brush;
@@ -128,6 +131,7 @@ final class ShardPainter {
         if (layout.detail() == Detail.DOTS) {
             String silent = layout.nodes().values().stream()
                     .filter(ShardPainter::isSilent)
+                    .limit(MOST_NAMED)
                     .map(words::name)
                     .collect(Collectors.joining(", "));
             String text = silent.isEmpty() ? "" : messages.get("shard.silent", silent);
