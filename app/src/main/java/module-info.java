@@ -15,6 +15,7 @@ module org.clusterarium.app {
     requires java.desktop;
     requires java.keyring;
     requires java.sql;
+    requires java.xml;
     requires jdk.httpserver;
     requires jdk.unsupported;
     requires lettuce.core;

@@ -2,6 +2,7 @@
 @org.jspecify.annotations.NullMarked
 module org.clusterarium.simulator {
     requires static org.jspecify;
+    requires static org.junit.jupiter.api;
     requires transitive org.clusterarium.model;
     requires transitive org.clusterarium.embeddednode;
     requires io.netty.common;
@@ -18,4 +19,7 @@ module org.clusterarium.simulator {
     exports org.clusterarium.simulator.twin;
     exports org.clusterarium.simulator.virtual;
     exports org.clusterarium.simulator.lab;
+    exports org.clusterarium.simulator.junit;
+    exports org.clusterarium.simulator.labtest;
+    exports org.clusterarium.simulator.survival;
 }

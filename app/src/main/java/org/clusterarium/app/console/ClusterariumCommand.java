@@ -132,7 +132,7 @@ public final class ClusterariumCommand implements Callable<Integer> {
             case "keys" -> group(words, new KeysCommand(), List.of("report"));
             case "watch" -> new CommandLine(new WatchCommand());
             case "incident" -> group(words, new IncidentCommand(), IncidentCommand.NAMES);
-            case "lab" -> group(words, new LabCommand(), List.of("run", "demo"));
+            case "lab" -> group(words, new LabCommand(), List.of("run", "test", "demo"));
             default -> group(words, new SimCommand(), List.of("show", "page", "lessons", "forecast", "replay", "run"));
         };
     }
@@ -233,6 +233,21 @@ public final class ClusterariumCommand implements Callable<Integer> {
                 description = "Starts a test cluster, prints its addresses, and stops it at Ctrl-C.")
         static int run(@Mixin OutputOptions on, @Mixin LabArguments lab) {
             return on.jobs().runLab(on.checked(lab::options), on.console());
+        }
+
+        @Command(
+                name = "test",
+                mixinStandardHelpOptions = true,
+                versionProvider = ProductVersion.class,
+                description = {
+                    "Runs your application against a test cluster, plays faults, and says how it copes.",
+                    "The application must keep reading or writing keys, best ten times per second or more.",
+                    "It finds the servers in REDIS_NODES, REDIS_HOST, REDIS_PORT, REDIS_URL and REDIS_MASTER.",
+                    "Spring Boot finds them by itself.",
+                    "Example: clusterarium lab test -- redis-cli -c -h {host} -p {port} -r -1 -i 0.05 incr visits"
+                })
+        static int test(@Mixin OutputOptions on, @Mixin LabTestArguments test) {
+            return on.jobs().testApplication(on.checked(test::request), on.console());
         }
 
         @Command(

@@ -73,6 +73,9 @@ public interface Jobs {
     /** Runs a lab until the process is told to end. */
     int runLab(LabOptions lab, Console console);
 
+    /** Plays faults while an application uses a lab; returns 1 if it exceeds a limit or cannot be tested. */
+    int testApplication(LabTestJob.Request request, Console console);
+
     /**
      * Kills a host of a lab and boots it again before a headless window.
      *

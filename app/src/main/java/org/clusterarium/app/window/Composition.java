@@ -24,6 +24,7 @@ import org.clusterarium.app.console.KeyJob;
 import org.clusterarium.app.console.KeyRequest;
 import org.clusterarium.app.console.KeysJob;
 import org.clusterarium.app.console.KeysRequest;
+import org.clusterarium.app.console.LabTestJob;
 import org.clusterarium.app.console.LogJob;
 import org.clusterarium.app.console.LogRequest;
 import org.clusterarium.app.console.OperationJob;
@@ -123,6 +124,11 @@ final class Composition implements Jobs {
     @Override
     public int runLab(LabOptions lab, Console console) {
         return new LabJob(console, new Rehearsal(properties, environment)).run(lab);
+    }
+
+    @Override
+    public int testApplication(LabTestJob.Request request, Console console) {
+        return new LabTestJob(request, console).run();
     }
 
     @Override

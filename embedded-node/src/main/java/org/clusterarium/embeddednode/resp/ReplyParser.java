@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.resp;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +15,21 @@ public final class ReplyParser {
     /** Arrays in arrays; no command that is sent gets more than four. */
     private static final int MAX_DEPTH = 32;
 
+    private final Charset charset;
     private byte[] buffer = new byte[1024];
     private int start;
     private int end;
     private int position;
+
+    /** Reads texts as UTF-8. */
+    public ReplyParser() {
+        this(StandardCharsets.UTF_8);
+    }
+
+    /** @param charset of bulk strings */
+    public ReplyParser(Charset charset) {
+        this.charset = charset;
+    }
 
     /** Adds bytes from the connection. */
     public void feed(byte[] bytes) {
@@ -102,7 +114,7 @@ public final class ReplyParser {
         }
         byte[] text = Arrays.copyOfRange(buffer, position, position + length);
         position += length + 2;
-        return new Reply.Text(new String(text, StandardCharsets.UTF_8));
+        return new Reply.Text(new String(text, charset));
     }
 
     private @Nullable Reply items(int count, int depth) {

@@ -34,7 +34,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
     }
 
     /** Chooses addresses that are free at this moment. */
-    static LabAddresses choose(LabOptions options) throws LabStartException {
+    public static LabAddresses choose(LabOptions options) throws LabStartException {
         boolean ownAddresses = canBind(hostAddress(options.hosts() - 1), 0);
         if (options.basePort() != 0) {
             LabAddresses addresses = at(options, options.basePort(), ownAddresses);

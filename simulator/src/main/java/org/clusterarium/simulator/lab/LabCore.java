@@ -16,7 +16,7 @@ import org.clusterarium.simulator.scenario.RedisCores;
 
 /** What a process of a lab is: a server with keys, or a Sentinel. */
 @FunctionalInterface
-interface LabCore {
+public interface LabCore {
     /**
      * How the process starts its next life, from the files that it left.
      *

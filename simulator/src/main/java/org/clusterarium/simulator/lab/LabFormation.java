@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.scenario.ClusterLayout;
 
 /** Makes a cluster of running, empty nodes with the commands that an operator would use. */
-final class LabFormation {
+public final class LabFormation {
     private static final long LIMIT_SECONDS = 30;
     private static final long POLL_MILLIS = 5;
     /** On a busy machine one side of a handshake may give it up after the other has finished it: they are introduced again. */
@@ -36,7 +36,7 @@ final class LabFormation {
      *
      * @param identified told of every node's id before any bus message is sent
      */
-    static void form(ClusterLayout layout, BiConsumer<NodeAddress, NodeId> identified)
+    public static void form(ClusterLayout layout, BiConsumer<NodeAddress, NodeId> identified)
             throws IOException, InterruptedException, LabStartException {
         LabFormation formation = new LabFormation(layout);
         try {

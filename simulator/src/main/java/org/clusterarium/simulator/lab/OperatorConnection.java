@@ -11,15 +11,16 @@ import org.clusterarium.embeddednode.resp.ReplyParser;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** A blocking connection for the few commands that form a lab: it is up long before a client library would be loaded. */
-final class OperatorConnection implements Closeable {
+public final class OperatorConnection implements Closeable {
     private static final int TIMEOUT_MILLIS = 5_000;
 
     private final Socket socket;
     private final InputStream input;
-    private final ReplyParser parser = new ReplyParser();
+    private final ReplyParser parser = new ReplyParser(StandardCharsets.ISO_8859_1);
     private final byte[] chunk = new byte[16 * 1024];
 
-    OperatorConnection(NodeAddress node) throws IOException {
+    /** @throws IOException if the node does not accept the connection within 5 s */
+    public OperatorConnection(NodeAddress node) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -32,8 +33,8 @@ final class OperatorConnection implements Closeable {
         }
     }
 
-    /** Sends a command and waits for its reply. */
-    Reply call(String... command) throws IOException {
+    /** Sends a command and waits for its reply. Each letter stands for one byte, so keys of any bytes can be sent back. */
+    public Reply call(String... command) throws IOException {
         StringBuilder request = new StringBuilder("*" + command.length + "\r\n");
         for (String word : command) {
             request.append('$')
@@ -42,7 +43,7 @@ final class OperatorConnection implements Closeable {
                     .append(word)
                     .append("\r\n");
         }
-        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
         Reply reply = parser.next();
         while (reply == null) {
             int count = input.read(chunk);

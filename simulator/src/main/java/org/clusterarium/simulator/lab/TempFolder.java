@@ -115,7 +115,7 @@ public final class TempFolder implements AutoCloseable {
     }
 
     /** Deletes all that is in a folder; does nothing if there is none. */
-    static void empty(Path folder) throws IOException {
+    public static void empty(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             Files.walkFileTree(folder, new Remover(folder, folder));
         }

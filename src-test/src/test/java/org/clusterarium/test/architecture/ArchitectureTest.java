@@ -40,6 +40,7 @@ class ArchitectureTest {
                     "simulator.invariant..",
                     "simulator.network..",
                     "simulator.sentinel..",
+                    "simulator.survival..",
                     "simulator.virtual..")
             .map(ROOT::concat)
             .toArray(String[]::new);

@@ -59,7 +59,8 @@ class DocumentedCommandsTest {
     private static List<String> unknownWords(Path file, String typed) {
         List<String> wrong = new ArrayList<>();
         CommandLine command = program();
-        for (String word : typed.split("[\\s)]+")) {
+        // words after -- belong to another program
+        for (String word : typed.replaceFirst(" -- .*", "").split("[\\s)]+")) {
             CommandSpec spec = command.getCommandSpec();
             String name = word.replaceFirst("=.*", "");
             CommandLine inner = command.getSubcommands().get(word);

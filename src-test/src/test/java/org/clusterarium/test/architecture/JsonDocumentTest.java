@@ -69,6 +69,7 @@ class JsonDocumentTest {
             Map.entry("incident list, incident show and notifications", "fleet/IncidentDocument"),
             Map.entry("incident read", "console/LogJob"),
             Map.entry("lab run", "window/LabJob"),
+            Map.entry("lab test", "console/LabTestReport"),
             Map.entry("lab demo", "window/DemoJob"),
             Map.entry("sim run", "console/SimulationJob"),
             Map.entry("sim forecast", "console/ForecastJob"),

@@ -3,7 +3,7 @@ package org.clusterarium.views.report;
 import java.util.List;
 
 /** A part of a report. All texts are plain and may come from servers: each {@link ReportFormat} escapes them. */
-sealed interface Block {
+public sealed interface Block {
     /** @param level 1 for the title, down to 3 */
     record Heading(int level, String text) implements Block {}
 
@@ -18,7 +18,7 @@ sealed interface Block {
     /**
      * A chart.
      *
-     * @param svg made by {@link SvgChart}
+     * @param svg made by this program, with all texts escaped
      * @param figures the same in numbers, for formats without pictures
      */
     record Figure(String svg, Grid figures) implements Block {}

@@ -35,7 +35,8 @@ public enum ReportFormat {
     /** What Markdown could take for markup within a line. */
     private static final Pattern MARKUP = Pattern.compile("[\\\\`*_\\[\\]<>|#&~@$]|:(?=//)|(?<=www)\\.|^[-+=]");
 
-    String write(List<Block> blocks, Locale language) {
+    /** The whole file. The first block is its title. */
+    public String write(List<Block> blocks, Locale language) {
         if (this == MARKDOWN) {
             return blocks.stream().map(ReportFormat::markdown).collect(Collectors.joining("\n\n", "", "\n"));
         }

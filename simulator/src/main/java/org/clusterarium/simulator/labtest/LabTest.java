@@ -1,0 +1,236 @@
+package org.clusterarium.simulator.labtest;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.survival.Analysis;
+import org.clusterarium.simulator.survival.Idleness;
+import org.clusterarium.simulator.survival.Outcome;
+import org.clusterarium.simulator.survival.Outcome.Verdict;
+import org.clusterarium.simulator.survival.Play;
+import org.clusterarium.simulator.survival.Sighting;
+import org.clusterarium.simulator.survival.Sighting.Answer;
+import org.clusterarium.simulator.survival.TestedFault;
+import org.clusterarium.simulator.survival.Usage;
+import org.jspecify.annotations.Nullable;
+
+/** Plays faults while an application uses a lab, and judges how it copes. The lab ends with {@link #close()} or with the JVM. */
+public final class LabTest implements AutoCloseable {
+    private static final long CALM_MILLIS = 1_000;
+    /** How long an application that still fails gets after the repair. */
+    private static final long LAST_CHANCE_MILLIS = 1_500;
+
+    private static final int LONGEST_LINE = 300;
+
+    private final LabTestOptions options;
+    private final Logbook logbook = new Logbook();
+    private final Testbed bed = new Testbed(logbook);
+    private final Roles roles;
+    private final FaultPlayer player;
+    private final Thread hook = new Thread(this::release, "lab-test-shutdown");
+    private volatile @Nullable Application running;
+    private volatile boolean isClosed;
+
+    private LabTest(LabTestOptions options) throws IOException {
+        this.options = options;
+        roles = new Roles(bed, String.join("", options.lab().masterNames()));
+        player = new FaultPlayer(roles, logbook, options.nodeTimeoutMillis());
+    }
+
+    /**
+     * Returns when the servers are ready.
+     *
+     * @throws LabTestException if they do not start; nothing is left behind then
+     */
+    public static LabTest start(LabTestOptions options) {
+        LabTest test = null;
+        try {
+            test = new LabTest(options);
+            Runtime.getRuntime().addShutdownHook(test.hook);
+            test.bed.form(options.lab(), options.server());
+            test.player.awaitHealth();
+            return test;
+        } catch (IOException | InterruptedException | LabStartException | LabTestException e) {
+            if (test != null) {
+                test.close();
+            }
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw new LabTestException("The lab did not start. " + e.getMessage(), e);
+        }
+    }
+
+    public Endpoints endpoints() {
+        return new Endpoints(roles.advisers().stream().map(Server::announced).toList(), roles.masterName());
+    }
+
+    /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */
+    public String serverName() {
+        InfoReply info =
+                InfoParser.parse(bed.servers().getFirst().ask("INFO", "server").text());
+        return options.server().isEmpty()
+                ? "Java nodes"
+                : info.text("valkey_version")
+                        .map("Valkey "::concat)
+                        .orElse("Redis " + info.text("redis_version").orElse(""));
+    }
+
+    /** Whether the lab has ended, for example by Ctrl-C. */
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /**
+     * Starts the application, plays the faults, and stops the application.
+     *
+     * @param progress takes each outcome as soon as it is known
+     * @throws LabTestException if the application does not use the lab, or if the servers do not recover
+     */
+    public List<Outcome> run(Application application, Consumer<Outcome> progress) {
+        List<Outcome> outcomes = new ArrayList<>();
+        try {
+            long since = logbook.now();
+            for (TestedFault fault : options.played()) {
+                if (running == null) {
+                    since = launch(application);
+                }
+                Outcome outcome = play(fault, since);
+                outcomes.add(outcome);
+                if (outcome.verdict() == Verdict.STUCK || outcome.verdict() == Verdict.ENDED) {
+                    stopApplication();
+                }
+                progress.accept(outcome);
+                since = outcome.play().times().end() + 1;
+            }
+            return outcomes;
+        } catch (IOException e) {
+            throw new LabTestException("The files of the lab cannot be changed: " + e.getMessage(), e);
+        } finally {
+            stopApplication();
+        }
+    }
+
+    private synchronized long launch(Application application) {
+        if (isClosed) {
+            throw new LabTestException("The test was stopped.");
+        }
+        long since = logbook.now();
+        running = application;
+        application.start(
+                line -> logbook.add(now ->
+                        new Sighting.Output(now, line.substring(0, Math.min(line.length(), LONGEST_LINE)))),
+                code -> logbook.add(now -> new Sighting.Exit(now, code)));
+        return since;
+    }
+
+    private synchronized void stopApplication() {
+        Application application = running;
+        running = null;
+        if (application != null) {
+            application.stop();
+        }
+    }
+
+    private Outcome play(TestedFault fault, long since) throws IOException {
+        Usage usage = awaitUsage(since);
+        Server master = bed.named(usage.busiestMaster());
+        List<Integer> slots = Usage.only(Answer.class, logbook.since(since))
+                .map(one -> one.call().slot())
+                .toList();
+        long start = logbook.now();
+        FaultPlayer.Effect effect = player.play(fault, master, slots);
+        long done = logbook.now();
+        String deposed = effect.successor().isEmpty() ? "" : master.name();
+        long patience = options.patience().toMillis();
+        boolean hasRecovered = awaitRecovery(usage, start, done, deposed, patience);
+        long repaired = logbook.now();
+        player.repair();
+        player.awaitHealth();
+        // the return of the old master can disturb the application again
+        long healthy = logbook.now();
+        awaitRecovery(usage, start, healthy, deposed, hasRecovered ? patience : LAST_CHANCE_MILLIS);
+        long end = logbook.now();
+        List<Sighting> seen = logbook.since(start).stream()
+                .filter(one -> one.atMillis() <= end)
+                .toList();
+        Play.Times times = new Play.Times(start, effect.wasDown() ? done : start, done, repaired, healthy, end);
+        return Analysis.of(
+                new Play(fault, master.name(), effect.successor(), times), usage, seen, takeLostWrites(fault));
+    }
+
+    private boolean awaitRecovery(Usage usage, long start, long since, String deposed, long millis) {
+        return logbook.await(Duration.ofMillis(millis), () -> {
+            List<Sighting> seen = logbook.since(start);
+            return hasEnded(seen) || usage.servedAt(seen, since, deposed).isPresent();
+        });
+    }
+
+    private static boolean hasEnded(List<Sighting> seen) {
+        return Usage.only(Sighting.Exit.class, seen).findAny().isPresent();
+    }
+
+    /** Waits until the application works regularly. */
+    private Usage awaitUsage(long since) {
+        Map<String, SlotSet> masters = player.awaitHealth();
+        long deadline = logbook.now() + options.startTimeout().toMillis();
+        while (true) {
+            List<Sighting> seen = logbook.since(since);
+            long now = logbook.now();
+            long calm = now
+                    - Usage.only(Answer.class, seen)
+                            .filter(Answer::isServed)
+                            .mapToLong(Answer::atMillis)
+                            .findFirst()
+                            .orElse(now);
+            Usage usage = Usage.of(seen, calm, masters);
+            if (hasEnded(seen) || now > deadline) {
+                throw new LabTestException(
+                        Idleness.of(seen, now - since, endpoints().nodeList()));
+            } else if (calm >= CALM_MILLIS && !usage.flows().isEmpty()) {
+                return usage;
+            }
+            Logbook.pause(CALM_MILLIS / 10);
+        }
+    }
+
+    /** Reports each write once. Only a master that restarts empty loses old writes, so the others need not be kept after that fault. */
+    private List<Answer> takeLostWrites(TestedFault fault) {
+        List<Sighting> seen = logbook.since(0);
+        player.awaitHealth();
+        List<Answer> lost = Usage.only(Answer.class, seen)
+                .filter(one ->
+                        one.position().filter(position -> !bed.has(position)).isPresent())
+                .toList();
+        boolean isEmptiedLater = options.played().contains(TestedFault.MASTER_RESTARTED_EMPTY)
+                && fault.compareTo(TestedFault.MASTER_RESTARTED_EMPTY) < 0;
+        logbook.forget(isEmptiedLater ? lost : seen);
+        return lost;
+    }
+
+    /** Ends the application and all servers, and deletes their files. */
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException ending) {
+            // the hook is at work already
+        }
+        release();
+    }
+
+    private synchronized void release() {
+        if (!isClosed) {
+            isClosed = true;
+            stopApplication();
+            bed.close();
+        }
+    }
+}

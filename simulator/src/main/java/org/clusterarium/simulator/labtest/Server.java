@@ -1,0 +1,128 @@
+package org.clusterarium.simulator.labtest;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.simulator.lab.OperatorConnection;
+import org.jspecify.annotations.Nullable;
+
+/** A server or a Sentinel of the test. It announces the address of its {@link Relay}, and listens behind it. Safe from any thread. */
+final class Server {
+    /** What others notice when they talk to the server. */
+    enum State {
+        RUNNING,
+        SUSPENDED,
+        /** Its host resets connections. */
+        DEAD,
+        /** Its host is silent. */
+        WITHOUT_POWER
+    }
+
+    private final NodeAddress announced;
+    private final NodeAddress hidden;
+    private final Path folder;
+    private final ServerProcess.Launcher launcher;
+    /** Has its own lock, because a question to a suspended server waits. */
+    private final Line line = new Line();
+
+    private volatile State state = State.DEAD;
+    private @Nullable ServerProcess process;
+    private boolean isClosed;
+
+    /** @param hidden where it listens, and from where it connects */
+    Server(NodeAddress announced, NodeAddress hidden, Path folder, ServerProcess.Launcher launcher) {
+        this.announced = announced;
+        this.hidden = hidden;
+        this.folder = folder;
+        this.launcher = launcher;
+    }
+
+    /** {@code host:port}, as the application knows it. */
+    String name() {
+        return announced.hostAndPort();
+    }
+
+    NodeAddress announced() {
+        return announced;
+    }
+
+    NodeAddress hidden() {
+        return hidden;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    State state() {
+        return state;
+    }
+
+    synchronized void start() {
+        if (isClosed) {
+            throw new LabTestException("The test was stopped.");
+        }
+        state = State.DEAD;
+        try {
+            process = launcher.launch();
+            state = State.RUNNING;
+        } catch (Exception e) {
+            throw new LabTestException("The server " + name() + " did not start: " + e.getMessage(), e);
+        }
+    }
+
+    /** @param after {@code DEAD} or {@code WITHOUT_POWER} */
+    synchronized void kill(State after) {
+        state = after;
+        if (process != null) {
+            process.kill();
+            process = null;
+        }
+    }
+
+    synchronized void suspend(boolean isSuspended) {
+        if (process != null) {
+            process.suspend(isSuspended);
+            state = isSuspended ? State.SUSPENDED : State.RUNNING;
+        }
+    }
+
+    /** Kills it for good. */
+    synchronized void close() {
+        isClosed = true;
+        kill(State.DEAD);
+    }
+
+    /** Asks behind the relay. Returns {@link Reply#CLOSED} if the server does not answer. */
+    Reply ask(String... command) {
+        Reply reply = line.ask(command);
+        // restarts and Sentinels close connections
+        return reply.equals(Reply.CLOSED) ? line.ask(command) : reply;
+    }
+
+    /** @throws LabTestException if the server answers with an error, or not at all */
+    Reply require(String... command) {
+        Reply reply = ask(command);
+        if (reply instanceof Reply.Failure failure) {
+            throw new LabTestException("The server " + name() + " answered " + command[0] + " with: " + failure.line());
+        }
+        return reply;
+    }
+
+    private final class Line {
+        private @Nullable OperatorConnection open;
+
+        synchronized Reply ask(String... command) {
+            try {
+                OperatorConnection connection = open == null ? new OperatorConnection(hidden) : open;
+                open = connection;
+                return connection.call(command);
+            } catch (IOException e) {
+                Relay.closeQuietly(open);
+                open = null;
+                return Reply.CLOSED;
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package org.clusterarium.simulator.labtest;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.clusterarium.embeddednode.driver.EmbeddedNode;
+
+/** One life of a server: a Java node in this process, or a real server. */
+interface ServerProcess {
+    /** As SIGKILL. Returns when the server is gone. */
+    void kill();
+
+    /** As SIGSTOP, or as SIGCONT. */
+    void suspend(boolean isSuspended);
+
+    /** Starts a server from its files. */
+    @FunctionalInterface
+    interface Launcher {
+        ServerProcess launch() throws Exception;
+    }
+
+    /** A Java node. */
+    record Embedded(EmbeddedNode node) implements ServerProcess {
+        @Override
+        public void kill() {
+            node.kill();
+        }
+
+        @Override
+        public void suspend(boolean isSuspended) {
+            if (isSuspended) {
+                node.pause();
+            } else {
+                node.resume();
+            }
+        }
+    }
+
+    /** A {@code redis-server} or {@code valkey-server}. */
+    record Real(Process process) implements ServerProcess {
+        static Real start(List<String> command, Path log) throws IOException {
+            return new Real(new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start());
+        }
+
+        @Override
+        public void kill() {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+
+        @Override
+        public void suspend(boolean isSuspended) {
+            try {
+                new ProcessBuilder("sh", "-c", "kill -" + (isSuspended ? "STOP " : "CONT ") + process.pid())
+                        .start()
+                        .onExit()
+                        .join();
+            } catch (IOException e) {
+                throw new LabTestException("This system cannot suspend a real server: " + e.getMessage(), e);
+            }
+        }
+    }
+}

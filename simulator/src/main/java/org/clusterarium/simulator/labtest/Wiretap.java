@@ -1,0 +1,52 @@
+package org.clusterarium.simulator.labtest;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.clusterarium.model.console.CommandTable;
+import org.clusterarium.simulator.survival.Conversation;
+import org.clusterarium.simulator.survival.Conversation.Exchange;
+import org.clusterarium.simulator.survival.Lineage.Position;
+import org.clusterarium.simulator.survival.Sighting;
+
+/** Writes into the logbook what passes on one connection of the application. Safe from any thread. */
+final class Wiretap {
+    private final String server;
+    private final Conversation conversation;
+    private final Logbook logbook;
+    private final Supplier<Optional<Position>> position;
+
+    /** @param position asks the server how far its replication stream is */
+    Wiretap(String server, CommandTable table, Logbook logbook, Supplier<Optional<Position>> position) {
+        this.server = server;
+        this.conversation = new Conversation(server, table);
+        this.logbook = logbook;
+        this.position = position;
+    }
+
+    synchronized void sent(byte[] bytes, int length) {
+        conversation.sent(bytes, length, logbook.now());
+    }
+
+    /** Call it before the application gets the bytes: its next write would move the position. */
+    void received(byte[] bytes, int length) {
+        List<Exchange> done;
+        synchronized (this) {
+            done = conversation.received(bytes, length);
+        }
+        Optional<Position> reached = done.stream().anyMatch(Exchange::isChange) ? position.get() : Optional.empty();
+        for (Exchange one : done) {
+            logbook.add(now -> new Sighting.Answer(
+                    now,
+                    one.sentMillis(),
+                    server,
+                    one.call(),
+                    one.error(),
+                    one.isChange() ? reached : Optional.empty()));
+        }
+    }
+
+    synchronized void ended(Sighting.Cause cause) {
+        logbook.add(now -> conversation.ended(cause, now));
+    }
+}

@@ -1,0 +1,94 @@
+package org.clusterarium.simulator.survival;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.simulator.survival.Sighting.Answer;
+
+/**
+ * What the application does regularly while all is well. It fails when one of these flows stops.
+ *
+ * @param flows the busiest first; empty if the application did too little
+ */
+public record Usage(List<Flow> flows) {
+    private static final int FEWEST_COMMANDS = 3;
+    /** The pauses of a flow that is so many times slower than the busiest one would look like failures. */
+    private static final int RAREST = 10;
+
+    /**
+     * The reads or the writes of one shard.
+     *
+     * @param master of the shard before the fault
+     * @param intervalMillis between two commands, on average
+     */
+    public record Flow(String master, SlotSet slots, Call.Kind kind, long intervalMillis) {
+        Stream<Answer> in(List<Sighting> seen) {
+            return only(Answer.class, seen)
+                    .filter(answer -> answer.isServed()
+                            && answer.call().kind() == kind
+                            && slots.contains(answer.call().slot()));
+        }
+    }
+
+    /**
+     * @param calm what the lab saw before a fault
+     * @param millis how long that took
+     * @param masters with their slots; outside a cluster, the master has all
+     */
+    public static Usage of(List<Sighting> calm, long millis, Map<String, SlotSet> masters) {
+        List<Flow> flows = new ArrayList<>();
+        masters.forEach((master, slots) -> {
+            for (Call.Kind kind : List.of(Call.Kind.WRITE, Call.Kind.READ)) {
+                long count = new Flow(master, slots, kind, 0).in(calm).count();
+                if (count >= FEWEST_COMMANDS) {
+                    flows.add(new Flow(master, slots, kind, Math.max(1, millis / count)));
+                }
+            }
+        });
+        flows.sort(Comparator.comparingLong(Flow::intervalMillis));
+        return new Usage(flows.stream()
+                .filter(flow -> flow.intervalMillis()
+                        <= Math.max(200, RAREST * flows.getFirst().intervalMillis()))
+                .toList());
+    }
+
+    /** The master that gets most writes, or else most reads. There must be a flow. */
+    public String busiestMaster() {
+        return flows.stream()
+                .filter(flow -> flow.kind() == Call.Kind.WRITE)
+                .findFirst()
+                .orElse(flows.getFirst())
+                .master();
+    }
+
+    /**
+     * When all flows ran again; empty if one did not.
+     *
+     * @param deposed a server whose writes do not count, because it was replaced; empty for none
+     */
+    public OptionalLong servedAt(List<Sighting> seen, long sinceMillis, String deposed) {
+        long latest = sinceMillis;
+        for (Flow flow : flows) {
+            OptionalLong first = flow.in(seen)
+                    .filter(answer ->
+                            flow.kind() == Call.Kind.READ || !answer.server().equals(deposed))
+                    .mapToLong(Answer::atMillis)
+                    .filter(at -> at >= sinceMillis)
+                    .findFirst();
+            if (first.isEmpty()) {
+                return first;
+            }
+            latest = Math.max(latest, first.getAsLong());
+        }
+        return OptionalLong.of(latest);
+    }
+
+    /** The sightings of one kind. */
+    public static <T extends Sighting> Stream<T> only(Class<T> kind, List<Sighting> seen) {
+        return seen.stream().filter(kind::isInstance).map(kind::cast);
+    }
+}

@@ -1,0 +1,109 @@
+package org.clusterarium.simulator.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.simulator.labtest.Endpoints;
+import org.clusterarium.simulator.labtest.LabTestOptions;
+import org.clusterarium.simulator.survival.Outcome;
+import org.clusterarium.simulator.survival.TestedFault;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The lab finds lost writes from offsets. These tests read every key back instead. */
+class FaultLabTest {
+    @Nested
+    class OneFault {
+        @RegisterExtension
+        static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT.withFaults(TestedFault.MASTER_RESTARTED_EMPTY));
+
+        @Test
+        void exactlyTheMissingKeysAreReportedAsLost() throws IOException {
+            assertThat(System.getProperty("spring.data.redis.cluster.nodes"))
+                    .isEqualTo(LAB.endpoints().nodeList());
+            compare(LAB);
+        }
+    }
+
+    @Nested
+    @Tag("nightly")
+    class AllFaultsOfACluster {
+        @RegisterExtension
+        static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT);
+
+        @Test
+        void exactlyTheMissingKeysAreReportedAsLost() throws IOException {
+            compare(LAB);
+        }
+    }
+
+    @Nested
+    @Tag("nightly")
+    class AllFaultsWithSentinels {
+        @RegisterExtension
+        static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT.withSentinels());
+
+        @Test
+        void exactlyTheMissingKeysAreReportedAsLost() throws IOException {
+            compare(LAB);
+        }
+    }
+
+    private static void compare(FaultLab lab) throws IOException {
+        Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+        AtomicInteger next = new AtomicInteger();
+        List<Outcome> outcomes = lab.play(() -> {
+            String key = "order:" + next.incrementAndGet();
+            if (send(lab.endpoints(), next.get(), "SET", key, "paid").isOk()) {
+                acknowledged.add(key);
+            }
+        });
+
+        Set<String> missing = ConcurrentHashMap.newKeySet();
+        for (String key : acknowledged) {
+            if (send(lab.endpoints(), 0, "GET", key) instanceof Reply.Nothing) {
+                missing.add(key);
+            }
+        }
+        Set<String> reported = outcomes.stream()
+                .flatMap(outcome -> outcome.lost().stream())
+                .map(Outcome.LostWrite::key)
+                .collect(Collectors.toSet());
+        assertThat(missing).isNotEmpty().hasSizeLessThan(acknowledged.size());
+        assertThat(reported).containsExactlyInAnyOrderElementsOf(missing);
+    }
+
+    /** Asks the nodes in turn where the master is. */
+    private static Reply send(Endpoints lab, int turn, String... command) throws IOException {
+        NodeAddress node = lab.nodes().get(turn % lab.nodes().size());
+        if (!lab.masterName().isEmpty()) {
+            List<Reply> master =
+                    ((Reply.Items) call(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", lab.masterName())).items();
+            return call(
+                    NodeAddress.of(
+                            master.get(0).text(), Integer.parseInt(master.get(1).text())),
+                    command);
+        }
+        Reply reply = call(node, command);
+        if (reply instanceof Reply.Failure failure && failure.line().startsWith("MOVED")) {
+            return call(NodeAddress.of(failure.line().split("[ :]")[2], node.port()), command);
+        }
+        return reply;
+    }
+
+    private static Reply call(NodeAddress node, String... command) throws IOException {
+        try (OperatorConnection connection = new OperatorConnection(node)) {
+            return connection.call(command);
+        }
+    }
+}
