@@ -1,13 +1,19 @@
 package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
@@ -23,6 +29,7 @@ class ClusterUpgradeTest {
     private static final int KEYS = 50;
     private static final int MASTER = 0;
     private static final int REPLICA = 1;
+    private static final Pattern NOTE_WITHOUT_KEYS = Pattern.compile(" noted .* 0 -\n");
 
     private final RealCluster cluster = RealCluster.start(
             1, 1, "--appendonly", "yes", "--appendfsync", "always", "--cluster-node-timeout", "60000");
@@ -62,6 +69,39 @@ class ClusterUpgradeTest {
         assertThat(asked.get(4)).contains("came back without its " + KEYS + " keys");
         assertThat(asked.get(6)).contains(seed, "cannot follow");
         assertThat(List.of(MASTER, REPLICA)).allMatch(this::hasAllKeys);
+    }
+
+    @Test
+    void lostKeysAreAQuestionAlthoughTheCopyEndsBeforeEnterIsPressed(@TempDir Path folder) {
+        NEW.server();
+        fill();
+        Commands commands = new Commands(folder);
+        Deque<Supplier<String>> work = new ArrayDeque<>(List.of(
+                () -> {
+                    delayCopies("1000");
+                    restartEmpty();
+                    Eventually.isTrue("the journal has the empty server", () -> hasNoteWithoutKeys(folder));
+                    acceptAfterTheCopy();
+                    return "";
+                },
+                () -> Operator.LEAVES));
+        Operator operator =
+                new Operator(commands::err, question -> work.remove().get());
+        String seed = cluster.addresses().get(MASTER).hostAndPort();
+
+        commands.execute(operator, "cluster", "maintenance", seed, "--node-by-node", "--yes");
+
+        assertThat(operator.questions()).last().asString().contains("came back without its " + KEYS + " keys");
+    }
+
+    private static boolean hasNoteWithoutKeys(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".journal"))
+                    .anyMatch(file ->
+                            NOTE_WITHOUT_KEYS.matcher(contentOf(file.toFile())).find());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void fill() {

@@ -43,7 +43,7 @@ final class Operator extends InputStream {
             }
             String question = asked().get(questions.size());
             questions.add(question);
-            String answer = work.apply(question);
+            String answer = answer(question);
             if (answer.equals(LEAVES)) {
                 return -1;
             }
@@ -51,6 +51,16 @@ final class Operator extends InputStream {
             next = 0;
         }
         return line[next++];
+    }
+
+    /** Work that fails closes the terminal. Otherwise the program would wait for ever, and the test with it. */
+    private String answer(String question) {
+        try {
+            return work.apply(question);
+        } catch (AssertionError | RuntimeException failure) {
+            questions.add("The operator failed: " + failure);
+            return LEAVES;
+        }
     }
 
     /** A line at a time, as a terminal gives it: the next question is not there yet. */

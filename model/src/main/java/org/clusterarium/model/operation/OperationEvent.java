@@ -26,9 +26,9 @@ public sealed interface OperationEvent {
     record Paced(long keysPerSecond) implements OperationEvent {}
 
     /**
-     * How a server was before it was handed over for a restart, or how it came back.
+     * How a server was before it was handed over for a restart, or how it came back. A server that is seen without keys in between is noted, too.
      *
-     * @param returned whether it had been restarted by then
+     * @param returned whether it had been restarted and accepted by then
      * @param runId of its process
      * @param version product and number, such as {@code redis 7.0.15}
      * @param keys of all databases

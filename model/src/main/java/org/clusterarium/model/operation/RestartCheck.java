@@ -52,6 +52,13 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .findFirst();
     }
 
+    /** Whether the server had keys when it was handed over, and files from which it loads them at a start. */
+    public boolean keepsData(NodeId node) {
+        return before(node)
+                .filter(earlier -> earlier.keys() > 0 && savesData(settings(earlier)))
+                .isPresent();
+    }
+
     /**
      * What is not as it should be, so that a person must decide; the worst first.
      *
@@ -69,7 +76,7 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .ifPresent(wanted ->
                         differences.add(Reason.of(PlanObstacle.OTHER_VERSION, now.node(), now.version(), wanted)));
         before.ifPresent(earlier -> {
-            if (startedEmpty && earlier.keys() > 0 && savesData(settings(earlier))) {
+            if (keepsData(now.node()) && (startedEmpty || wasSeenEmpty(now))) {
                 differences.add(Reason.of(PlanObstacle.STARTED_EMPTY, now.node(), earlier.keys()));
             }
             String changed = changed(earlier, now);
@@ -110,6 +117,11 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .map(other ->
                         Reason.of(PlanObstacle.DATA_TOO_NEW, other.node(), other.version(), now.node(), now.version()))
                 .toList();
+    }
+
+    /** A replica copies its master's keys within seconds, and then nothing tells that it lost its own. */
+    private boolean wasSeenEmpty(Noted now) {
+        return notes.stream().anyMatch(note -> note.runId().equals(now.runId()) && note.keys() == 0);
     }
 
     private static boolean savesData(Map<String, String> settings) {

@@ -2,22 +2,33 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.frame.NodeStep;
 import org.clusterarium.app.operation.frame.StepTools;
 import org.clusterarium.model.operation.OperationEvent.Noted;
+import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.HandOver}: notes how the servers are, then waits for the person who works on them. */
+/**
+ * {@link PlanStep.HandOver}: notes how the servers are, then waits for the person who works on them. Meanwhile it notes servers that start without
+ * their keys.
+ */
 final class HandOverStep extends NodeStep {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final List<NodeId> nodes;
     private final List<NodeId> unknown;
+    private final List<Noted> known;
     private final List<Noted> notes = new ArrayList<>();
     private boolean isWaiting;
 
     /** @param earlier what was noted before an interruption: since then a server may have been restarted */
     HandOverStep(StepTools tools, PlanStep.HandOver step, List<Noted> earlier) {
         super(tools);
-        unknown = step.nodes().stream()
+        nodes = step.nodes();
+        known = new ArrayList<>(earlier);
+        unknown = nodes.stream()
                 .filter(node -> earlier.stream().noneMatch(note -> note.node().equals(node)))
                 .toList();
     }
@@ -31,10 +42,27 @@ final class HandOverStep extends NodeStep {
             int each = ServerNotes.QUESTIONS.size();
             for (int i = 0; i < unknown.size(); i++) {
                 ServerNotes.read(unknown.get(i), false, replies.subList(i * each, (i + 1) * each))
-                        .ifPresent(notes::add);
+                        .ifPresent(this::note);
             }
             isWaiting = true;
+            nodes.stream().filter(new RestartCheck(known, "")::keepsData).forEach(this::watch);
         });
+    }
+
+    private void watch(NodeId node) {
+        askPatiently(List.of(new Question(addressOf(node), INFO)), replies -> {
+            ServerNotes.read(node, false, replies)
+                    .filter(now -> now.keys() == 0 && !ServerNotes.isLoading(replies) && !known.contains(now))
+                    .ifPresent(this::note);
+            if (!isFinished()) {
+                later(PAUSE_NANOS, () -> watch(node));
+            }
+        });
+    }
+
+    private void note(Noted server) {
+        known.add(server);
+        notes.add(server);
     }
 
     @Override

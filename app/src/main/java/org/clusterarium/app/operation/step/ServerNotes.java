@@ -51,6 +51,14 @@ final class ServerNotes {
                         && info.number("rdb_last_load_keys_loaded").orElse(1) == 0;
     }
 
+    /** Whether the server is still reading its keys. */
+    static boolean isLoading(List<NodeReply> replies) {
+        return InfoParser.parse(replies.get(0).text().orElse(""))
+                        .number("loading")
+                        .orElse(0)
+                != 0;
+    }
+
     private static Map<String, String> settings(List<NodeReply> replies) {
         Map<String, String> settings = new LinkedHashMap<>();
         for (NodeReply reply : replies) {
