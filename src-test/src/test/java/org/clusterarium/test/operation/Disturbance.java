@@ -92,6 +92,10 @@ enum Disturbance {
         return "";
     }
 
+    boolean befallsProgram() {
+        return this == PROGRAM_KILLED || this == PROGRAM_HANGS;
+    }
+
     private static ServerProcess oneOf(List<ServerProcess> nodes, Random random) {
         return nodes.get(random.nextInt(nodes.size()));
     }
@@ -102,12 +106,17 @@ enum Disturbance {
         return millis;
     }
 
-    /** Half of all times it is the program that dies, unless {@code -Ddisturb.how=} names one of these. */
+    /** Half of all times it is the program that dies, in a light run a fifth. {@code -Ddisturb.how=} names one of these instead. */
     static Disturbance drawn(Random random) {
         int draw = random.nextInt(20);
         String wanted = System.getProperty("disturb.how");
         if (wanted != null) {
             return valueOf(wanted);
+        }
+        if (DisturbedCluster.IS_LIGHT) {
+            return draw < 4
+                    ? PROGRAM_KILLED
+                    : draw < 5 ? PROGRAM_HANGS : draw < 11 ? SERVER_KILLED : draw < 14 ? SERVER_HANGS : CONNECTIONS_CUT;
         }
         return draw < 9
                 ? PROGRAM_KILLED

@@ -21,6 +21,9 @@ import org.clusterarium.test.server.ServerProcess.Kind;
  * loses by its own failover would hide what the program loses.
  */
 final class DisturbedCluster implements AutoCloseable {
+    /** {@code -Ddisturb.light=true}: smaller moves and fewer starts of the program, for thousands of rounds on a small machine. */
+    static final boolean IS_LIGHT = Boolean.getBoolean("disturb.light");
+
     private static final int KEYS = 1_000;
     private static final int ATTEMPTS = 8;
     private static final int PATIENCE_SECONDS = 40;
@@ -46,6 +49,8 @@ final class DisturbedCluster implements AutoCloseable {
     private final Path folder;
     /** Within which an operation is disturbed; follows what it takes. */
     private long spanNanos;
+
+    private int met;
 
     /**
      * Three masters, a replica of each, and a node that is in no cluster.
@@ -86,7 +91,8 @@ final class DisturbedCluster implements AutoCloseable {
         Disturbance disturbance = Disturbance.drawn(random);
         long moment = (long) (random.nextDouble() * spanNanos);
         story.begin(number, words);
-        Outcome outcome = disturbed(program.start(words), disturbance, moment, now, random);
+        Outcome outcome =
+                disturbed(program.start(disturbance.befallsProgram(), words), disturbance, moment, now, random);
         story.add("it ended", outcome);
         if (disturbance == Disturbance.NONE) {
             assertThat(outcome.code()).as("nothing disturbed it").isZero();
@@ -120,8 +126,9 @@ final class DisturbedCluster implements AutoCloseable {
         }
         LockSupport.parkNanos(moment);
         boolean inTime = !run.isOver();
-        spanNanos = inTime ? spanNanos + spanNanos / 10 : Math.max(SHORTEST_SPAN_NANOS, spanNanos * 4 / 5);
-        String what = disturbance.befall(run, now.members(), random);
+        spanNanos = inTime ? spanNanos + spanNanos / 10 : Math.max(SHORTEST_SPAN_NANOS, spanNanos / 2);
+        met += inTime ? 1 : 0;
+        String what = inTime ? disturbance.befall(run, now.members(), random) : "";
         story.add(disturbance + " after " + moment / 1_000_000 + " ms" + (inTime ? "" : ", too late") + " " + what);
         return run.end();
     }
@@ -138,8 +145,9 @@ final class DisturbedCluster implements AutoCloseable {
             story.add("what is left", left);
             List<String> ways = List.of("--yes", "--yes", "--roll-back", "--leave");
             String way = ways.get(attempt < ATTEMPTS / 2 ? random.nextInt(3 + attempt % 2) : attempt % ways.size());
-            WarmProgram.Run run = program.start("cluster", "resume", seedNode, way);
-            if (attempt < 2 && random.nextInt(4) == 0) {
+            boolean isKilled = attempt < 2 && random.nextInt(4) == 0;
+            WarmProgram.Run run = program.start(isKilled, "cluster", "resume", seedNode, way);
+            if (isKilled) {
                 LockSupport.parkNanos((long) (random.nextDouble() * spanNanos));
                 run.kill();
             }
@@ -187,6 +195,11 @@ final class DisturbedCluster implements AutoCloseable {
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
             }
         }
+    }
+
+    /** How many operations were still running when their disturbance came. */
+    int met() {
+        return met;
     }
 
     long writes() {

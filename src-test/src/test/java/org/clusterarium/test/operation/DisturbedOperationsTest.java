@@ -89,6 +89,7 @@ class DisturbedOperationsTest {
         List<String> failures = new ArrayList<>();
         long begin = System.nanoTime();
         long writes = 0;
+        int met = 0;
         int round = first;
         while (round < end && failures.size() < MOST_FAILURES) {
             Story story = new Story();
@@ -107,11 +108,18 @@ class DisturbedOperationsTest {
                     failures.add(told(setting, round - 1, e, story, cluster));
                 }
                 writes += cluster.writes();
+                met += cluster.met();
             }
         }
         System.out.printf(
-                "%s: %d disturbed operations in %d s, %d writes, %d failures, seed %d%n",
-                setting, round - first, (System.nanoTime() - begin) / 1_000_000_000, writes, failures.size(), seed);
+                "%s: %d operations, %d of them disturbed, in %d s, %d writes, %d failures, seed %d%n",
+                setting,
+                round - first,
+                met,
+                (System.nanoTime() - begin) / 1_000_000_000,
+                writes,
+                failures.size(),
+                seed);
         return failures;
     }
 

@@ -13,17 +13,19 @@ import org.clusterarium.model.topology.ClusterNode;
  */
 record DrawnOperation(Membership now, Random random, Path backup) {
     private static final int MASTERS = 3;
-    private static final int MOST_SLOTS = 1_000;
+    private static final int MOST_SLOTS = DisturbedCluster.IS_LIGHT ? 200 : 1_000;
 
     String[] words() {
-        int draw = random.nextInt(20);
+        // nodes join and leave with thousands of slots, so a light run draws them a quarter as often
+        int draw = DisturbedCluster.IS_LIGHT && random.nextInt(4) > 0 ? 6 + random.nextInt(14) : random.nextInt(20);
         List<String> words = new ArrayList<>(List.of("cluster"));
         if (draw < 6 || now.owners().size() < MASTERS) {
             words.addAll(now.spares().isEmpty() ? remove() : add());
         } else if (draw < 10 && !now.replicas().isEmpty()) {
             words.addAll(List.of("failover", seed(), address(oneOf(now.replicas()))));
         } else if (draw < 13) {
-            String weight = address(oneOf(now.owners())) + "=" + (random.nextBoolean() ? "0.5" : "2");
+            List<String> weights = DisturbedCluster.IS_LIGHT ? List.of("0.9", "1.1") : List.of("0.5", "2");
+            String weight = address(oneOf(now.owners())) + "=" + weights.get(random.nextBoolean() ? 0 : 1);
             words.addAll(List.of("rebalance", seed(), "--use-empty-masters", "--weight", weight));
         } else if (draw == 13) {
             words.addAll(List.of("backup", seed(), backup.toString()));
@@ -53,7 +55,9 @@ record DrawnOperation(Membership now, Random random, Path backup) {
         ClusterNode target =
                 oneOf(now.owners().stream().filter(node -> !node.equals(source)).toList());
         int all = source.slots().size();
-        int slots = random.nextInt(10) == 0 ? all : 1 + random.nextInt(Math.min(all, MOST_SLOTS));
+        int slots = random.nextInt(DisturbedCluster.IS_LIGHT ? 50 : 10) == 0
+                ? all
+                : 1 + random.nextInt(Math.min(all, MOST_SLOTS));
         return List.of("reshard", seed(), "--from", address(source), "--to", address(target), "--slots", "" + slots);
     }
 

@@ -158,6 +158,15 @@ final class WarmProgram implements AutoCloseable {
         return run(current, words);
     }
 
+    /** Starts a command in the warm process, unless it may be killed. */
+    Run start(boolean mayBeKilled, String... words) {
+        if (mayBeKilled) {
+            return start(words);
+        }
+        journalled = journalled();
+        return run(undisturbed, words);
+    }
+
     private static Run run(Worker worker, String... words) {
         return new Run(
                 worker.process,
