@@ -225,12 +225,15 @@ class Picture {
     const isFree = spot =>
       isApart(spot) &&
       [...this.discs.values()].every(disc => Math.abs(disc.x - spot.x) > disc.r + width / 2 || Math.abs(disc.y - spot.y) > disc.r + 16);
+    // on a phone, neighbours leave no room between them: then the label moves to the side of its arrow
+    const beside = [1, -1].map(side => ({x: at(0.5).x + side * across.x * (from.r + 18), y: at(0.5).y + side * across.y * (from.r + 18)}));
+    const isSaid = labels.some(label => label.text === arrow.text);
     const free = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(at).find(isFree);
-    if (!free && (!isApart(at(0.5)) || labels.some(label => label.text === arrow.text))) {
+    const spot = free || !isSaid && (beside.sort((one, other) => other.y - one.y).find(isFree) || [at(0.5)].find(isApart));
+    if (!spot) {
       drawn.remove();
       return;
     }
-    const spot = free || at(0.5);
     labels.push({...spot, width, drawn, text: arrow.text});
     text.setAttribute('x', spot.x);
     text.setAttribute('y', spot.y + 1);
