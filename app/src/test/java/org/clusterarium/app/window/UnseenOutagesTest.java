@@ -65,6 +65,22 @@ class UnseenOutagesTest {
     }
 
     @Test
+    void aReplicaThatWouldRefuseClientsAsAMasterIsARisk() {
+        String[] byHand = {"--accept", "NoAutomaticFailover"};
+        said(master, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
+        assertThat(check(master, byHand)).as(commands.said()).isEqualTo(AT_RISK);
+        assertThat(commands.out()).contains("could not log in: shop").doesNotContain("secret");
+
+        said(replica, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
+        said(replica, "CONFIG", "SET", "min-replicas-to-write", "1");
+        assertThat(check(master, byHand)).as(commands.said()).isEqualTo(AT_RISK);
+        assertThat(commands.out()).contains("its min-replicas-to-write is 1, and it would have no replica");
+
+        said(replica, "CONFIG", "SET", "min-replicas-max-lag", "0");
+        assertThat(check(master, byHand)).as(commands.said()).isZero();
+    }
+
+    @Test
     void aPauseIsFoundThoughNoClientWaitsYet() {
         assertThat(check(master)).as(commands.said()).isEqualTo(AT_RISK);
         assertThat(commands.out()).contains("no replica takes over");

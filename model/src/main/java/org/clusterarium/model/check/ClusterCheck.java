@@ -56,6 +56,7 @@ public final class ClusterCheck {
             findings.add(split.isEmpty() ? new Finding.SeveralMasters(masters) : new Finding.SplitMasters(split));
         }
         findings.addAll(ReplicationCheck.check(observation, merged));
+        findings.addAll(SuccessorCheck.check(observation, merged));
         if (merged.has(Capability.BUS)) {
             findings.addAll(ReplicationCheck.outsiders(observation.facts(), merged));
         }

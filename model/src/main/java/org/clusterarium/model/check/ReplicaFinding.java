@@ -3,6 +3,7 @@ package org.clusterarium.model.check;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.parse.CopyFigures;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
@@ -96,6 +97,25 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.ADD_REPLICA)
     @WireName("NoSpareReplica")
     record NoSpareReplica(NodeId master, int replicas) implements ReplicaFinding {}
+
+    /**
+     * As a master, this replica would refuse every write.
+     *
+     * @param wanted its {@code min-replicas-to-write}
+     * @param left replicas that would follow it
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReplicaNeedsReplicas")
+    record ReplicaNeedsReplicas(NodeId replica, int wanted, int left) implements ReplicaFinding {}
+
+    /**
+     * Some clients of the master could not log in after this replica took over.
+     *
+     * @param users names that the replica does not know, with commas between them
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReplicaLacksUsers")
+    record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ReplicaFinding {}
 
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)

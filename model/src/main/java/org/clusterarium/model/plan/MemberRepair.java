@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.OpenSlot;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Repairs of membership: ghosts are forgotten, strangers introduced, replicas that hold a slot for open are told otherwise. */
+/** Repairs of membership: ghosts are forgotten, strangers introduced, replicas that hold a slot for open or follow a replica are corrected. */
 final class MemberRepair {
     private final FixRequest request;
     private final Map<NodeId, ClusterTopology> views = new TreeMap<>();
@@ -58,6 +58,12 @@ final class MemberRepair {
         views.forEach((observer, view) -> view.node(observer)
                 .filter(self -> self.isReplica() && !self.openSlots().isEmpty())
                 .ifPresent(this::closeSlots));
+        for (PlanStep.Replicate repair : SubReplicas.repairs(merged)) {
+            if (views.containsKey(repair.node())) {
+                steps.add(repair);
+                steps.add(new PlanStep.AwaitReplica(repair.node(), repair.master()));
+            }
+        }
     }
 
     /**

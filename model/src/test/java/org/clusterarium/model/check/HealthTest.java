@@ -26,7 +26,7 @@ class HealthTest {
             """, HealthState.UNKNOWN, """
             FiguresHidden NotAsked
             """, HealthState.AT_RISK, """
-            ClientsAlmostFull FewMasters NoAutomaticFailover NoSpareReplica
+            ClientsAlmostFull FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing
             ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost

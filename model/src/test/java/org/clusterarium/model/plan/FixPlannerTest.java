@@ -193,6 +193,19 @@ class FixPlannerTest {
                         new PlanStep.AwaitAgreement(6));
     }
 
+    @Test
+    void aReplicaOfAReplicaFollowsTheMasterOfItsShard() {
+        ClusterTopology chained = Clusters.change(Clusters.fresh(3, 0, 1), id(4), node -> node.asReplicaOf(id(3)));
+        List<NodeView> views = chained.nodes().stream()
+                .map(node -> new NodeView(node.id(), chained))
+                .toList();
+        assertThat(fix(views).plan().steps())
+                .containsExactly(
+                        new PlanStep.Replicate(id(4), id(0)),
+                        new PlanStep.AwaitReplica(id(4), id(0)),
+                        new PlanStep.AwaitAgreement(6));
+    }
+
     private static void damage(SlotTables cluster, SplittableRandom random, int slot) {
         if (random.nextInt(3) == 0) {
             cluster.owners(slot)

@@ -86,6 +86,8 @@ public final class Evidence {
             case ReplicaFinding.FiguresHidden f -> f.nodes();
             case ReplicaFinding.FewMasters f -> List.of();
             case ReplicaFinding.NoSpareReplica f -> List.of(f.master());
+            case ReplicaFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
+            case ReplicaFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
             case ReplicaFinding.HostnamesMissing f -> f.nodes();
             case ReplicaFinding.ClientsAlmostFull f -> List.of(f.node());
             case ReplicaFinding.ReplicaMissing f -> List.of();

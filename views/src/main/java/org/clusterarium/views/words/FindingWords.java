@@ -162,6 +162,9 @@ public final class FindingWords {
         if (finding instanceof Finding.ConfigurationDiffers f && ConfigurationCheck.needsRestart(f.parameter())) {
             return texts.get("ConfigurationDiffers.help.restart");
         }
+        if (finding instanceof Finding.ReplicaOfNoMaster) {
+            return texts.get("ReplicaOfNoMaster.help");
+        }
         return switch (finding.remedy()) {
             case DECIDE, REPAIR, WAIT -> texts.get(kind(finding) + ".help", arguments(finding));
             default -> texts.get("help." + finding.remedy().name());
@@ -272,6 +275,8 @@ public final class FindingWords {
             case ReplicaFinding.FiguresHidden f -> of(nodes(f.nodes()));
             case ReplicaFinding.FewMasters f -> of(f.masters());
             case ReplicaFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
+            case ReplicaFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
+            case ReplicaFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
             case ReplicaFinding.HostnamesMissing f -> of(nodes(f.nodes()));
             case ReplicaFinding.ClientsAlmostFull f -> of(node(f.node()));
             case ReplicaFinding.ImportRepeats f ->

@@ -20,6 +20,7 @@ import org.clusterarium.model.parse.ClusterInfoParser;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SubReplicas;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -121,7 +122,7 @@ final class AgreementStep extends NodeStep {
         } else if (found.isEmpty()) {
             // accepted for good: the wait after the moves need not make sure of it again
             fresh.addAll(contacts.keySet());
-            complete();
+            askAll(correctionsOfReplicas(views), replies -> complete());
         } else if (agreement.isHopeless()) {
             fail(found.get());
         } else {
@@ -133,6 +134,16 @@ final class AgreementStep extends NodeStep {
             laterWithin(PATIENCE_SECONDS, pauseNanos, this::begin, found.get());
             pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
         }
+    }
+
+    /** The plan has succeeded even if a server refuses these. Then the check names the replica. */
+    private List<Question> correctionsOfReplicas(List<NodeView> views) {
+        return SubReplicas.repairs(MergedView.of(views)).stream()
+                .filter(repair -> !departed.contains(repair.master()))
+                .filter(repair ->
+                        views.stream().anyMatch(view -> view.observer().equals(repair.node())))
+                .map(repair -> new Question(addressOf(repair.node()), ReplicateStep.command(repair.master())))
+                .toList();
     }
 
     private NodeView withoutGivenUp(NodeView view) {

@@ -28,9 +28,13 @@ final class ReplicateStep extends NodeStep {
             if (itself(view, node).masterId().equals(Optional.of(master))) {
                 complete();
             } else {
-                ask(node, NodeCommand.of("CLUSTER", "REPLICATE", master.value()), this::heard);
+                ask(node, command(master), this::heard);
             }
         });
+    }
+
+    static NodeCommand command(NodeId master) {
+        return NodeCommand.of("CLUSTER", "REPLICATE", master.value());
     }
 
     private void heard(NodeReply reply) {

@@ -17,11 +17,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.check.SuccessorCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -263,6 +265,15 @@ public final class CloseLook {
                         .text()
                         .ifPresent(
                                 name -> pair.items().get(1).name().ifPresent(value -> configuration.put(name, value)));
+            }
+        }
+        // both need the same rights, and each refusal is noted in the server's ACL LOG
+        if (!configuration.isEmpty()) {
+            String users = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).getFirst().items().stream()
+                    .flatMap(user -> user.name().stream())
+                    .collect(Collectors.joining(" "));
+            if (!users.isEmpty()) {
+                configuration.put(SuccessorCheck.USERS, users);
             }
         }
         return configuration;
