@@ -29,8 +29,7 @@ import org.clusterarium.model.topology.NodeId;
 /** Writes the history of one deployment. What could not be written stays in memory for the next try. */
 final class DeploymentRecorder {
     private static final long MINUTE_MICROS = 60_000_000;
-    /** Two processes that see the same incident differ by less in its start. */
-    private static final long SAME_START_MICROS = 3_000_000;
+
     /** So many minutes and changes wait while the disk is full. Older ones are dropped. */
     private static final int MOST_WAITING = 600;
 
@@ -164,7 +163,8 @@ final class DeploymentRecorder {
             long from = now.incidents().stream()
                     .mapToLong(Incident::startMicros)
                     .reduce(now.snapshot().timeMicros(), Math::min);
-            for (Incident stored : store.incidents(session.name(), from - SAME_START_MICROS, Long.MAX_VALUE)) {
+            for (Incident stored :
+                    store.incidents(session.name(), from - DeploymentStatus.SAME_START_MICROS, Long.MAX_VALUE)) {
                 inherit(stored, now);
             }
         } catch (IOException e) {
@@ -177,7 +177,7 @@ final class DeploymentRecorder {
 
     private void inherit(Incident stored, DeploymentStatus now) throws IOException {
         Optional<Incident> own = now.incidents().stream()
-                .filter(one -> Math.abs(one.startMicros() - stored.startMicros()) <= SAME_START_MICROS)
+                .filter(one -> Math.abs(one.startMicros() - stored.startMicros()) <= DeploymentStatus.SAME_START_MICROS)
                 .findFirst();
         if (own.isPresent()) {
             store.replace(session.name(), stored.startMicros(), own.get());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.history.History;
@@ -16,13 +15,13 @@ import org.clusterarium.model.topology.NodeId;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the history knows of a deployment from before this program watched it.
+ * What the history knows of a deployment from before this program watched it, or from a time in which its computer slept.
  *
  * @param slices of the last 24 hours, in order of time
- * @param lastIncident within the last year
+ * @param incidents of these hours, or else the last one of the year; the oldest first
  */
-record RecordedDay(List<DayLog.Slice> slices, Optional<Incident> lastIncident) {
-    static final RecordedDay NONE = new RecordedDay(List.of(), Optional.empty());
+record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents) {
+    static final RecordedDay NONE = new RecordedDay(List.of(), List.of());
 
     /** Blocks. A history that cannot be read counts as empty: the page that shows it says why. */
     static RecordedDay read(History history, String name, DeploymentSnapshot now) {
@@ -38,9 +37,10 @@ record RecordedDay(List<DayLog.Slice> slices, Optional<Incident> lastIncident) {
             return new RecordedDay(
                     DayLog.recorded(from, Point.sum(commands.values(), from, to, DayLog.SLICES), incidents),
                     // this program knows by itself what still lasts
-                    incidents.stream()
-                            .findFirst()
-                            .map(last -> last.endMicros().isEmpty() ? last.interrupted(0) : last));
+                    incidents.reversed().stream()
+                            .filter(one -> one.endMicros().orElse(to) >= from || one.equals(incidents.getFirst()))
+                            .map(one -> one.endMicros().isEmpty() ? one.interrupted(0) : one)
+                            .toList());
         } catch (IOException e) {
             LoggerFactory.getLogger(RecordedDay.class).debug("The history of {} was not read", name, e);
             return NONE;

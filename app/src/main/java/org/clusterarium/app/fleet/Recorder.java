@@ -82,6 +82,11 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
+    /** Moves the history of a deployment that is not followed any more to its new name. Blocks. */
+    public void rename(String name, String newName) throws IOException {
+        store.rename(name, newName);
+    }
+
     private void write() {
         boolean hasFailed = false;
         for (DeploymentRecorder recorder : recorders.values()) {

@@ -26,6 +26,7 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
+import org.jspecify.annotations.Nullable;
 
 /** One deployment with its judge. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may ask for the status. */
 final class WatchedDeployment {
@@ -40,11 +41,15 @@ final class WatchedDeployment {
     private final DayLog day = new DayLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
-    private Optional<Incident> recordedIncident = Optional.empty();
+    private List<Incident> recordedIncidents = List.of();
     private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
     private long lookedMicros = Long.MIN_VALUE / 2;
+    /** Between two close looks. It only changes with the snapshot and the status, which is far less often than it is needed. */
+    private long pauseMicros;
+
+    private @Nullable DeploymentStatus pausedAfter;
     private boolean isOperating;
     private boolean hasSeenServers;
     private CompletableFuture<Examination> looking = CompletableFuture.completedFuture(null);
@@ -126,9 +131,9 @@ final class WatchedDeployment {
         return status;
     }
 
-    /** Reads the history once, on another thread. Returns whether that has ended since the last call. */
+    /** Reads the history at first, and after the computer has slept: a collector may have watched meanwhile. It does so on another thread. Returns whether that has ended since the last call. */
     private boolean takeRecorded(DeploymentSnapshot now) {
-        if (status.isEmpty()) {
+        if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
             reading = deployment
                     .history()
                     .map(history -> CompletableFuture.supplyAsync(
@@ -139,7 +144,7 @@ final class WatchedDeployment {
         read.ifPresent(recorded -> {
             reading = Optional.empty();
             day.remember(recorded.slices());
-            recordedIncident = recorded.lastIncident();
+            recordedIncidents = recorded.incidents();
         });
         return read.isPresent();
     }
@@ -167,9 +172,9 @@ final class WatchedDeployment {
         long since = status.filter(before -> before.state() == state)
                 .map(DeploymentStatus::sinceMicros)
                 .orElse(now.timeMicros());
-        List<Incident> incidents = tracker.incidents();
-        Optional<Incident> last = incidents.isEmpty() ? recordedIncident : Optional.of(incidents.getLast());
-        return new DeploymentStatus(name(), standing, since, now, figures, day.slices(), incidents, last);
+
+        return new DeploymentStatus(
+                name(), standing, since, now, figures, day.slices(), tracker.incidents(), recordedIncidents);
     }
 
     private Optional<OperationState> underWay() {
@@ -207,10 +212,14 @@ final class WatchedDeployment {
 
     private void lookCloser(DeploymentSnapshot now, long micros) {
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
+        if (now != tracked || pausedAfter != status.orElse(null)) {
+            pausedAfter = status.orElse(null);
+            pauseMicros = pauseMicros(now, state);
+        }
         boolean isDue = looking.isDone()
                 && lookedAt == DeploymentSnapshot.EMPTY
                 && deployment.clock().isEmpty()
-                && (micros - lookedMicros >= pauseMicros(now, state) || (!hasSeenServers && isAnswering(now)));
+                && (micros - lookedMicros >= pauseMicros || (!hasSeenServers && isAnswering(now)));
         if (isDue) {
             deployment.operations().ifPresent(work -> {
                 lookedMicros = micros;

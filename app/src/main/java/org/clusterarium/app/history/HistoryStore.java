@@ -138,6 +138,16 @@ public final class HistoryStore implements History, AutoCloseable {
         });
     }
 
+    /** Moves all that is known of a deployment to another name. What that name has already stays, and wins where both have the same moment. */
+    public void rename(String deployment, String newName) throws IOException {
+        writer.change(connection -> {
+            long from = deployment(connection, deployment);
+            long to = deployment(connection, newName);
+            Renaming.move(connection, from, to);
+            return to;
+        });
+    }
+
     /** Adds the sample of an hour, or replaces it. */
     public void put(String deployment, SlotSample sample) throws IOException {
         writer.change(connection -> {

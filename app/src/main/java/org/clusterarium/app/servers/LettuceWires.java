@@ -14,6 +14,9 @@ import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
 import io.lettuce.core.resource.SocketAddressResolver;
+import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timer;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.CharBuffer;
@@ -37,6 +40,8 @@ final class LettuceWires implements Wires {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
     private static final int MOST_ATTEMPTS = 100;
+    /** For all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
+    private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
     private final GatewayOptions options;
     private final ClientResources resources;
@@ -50,6 +55,7 @@ final class LettuceWires implements Wires {
     LettuceWires(GatewayOptions options) {
         this.options = options;
         this.resources = DefaultClientResources.builder()
+                .timer(TIMER)
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
                 .socketAddressResolver(new Ways(ways))

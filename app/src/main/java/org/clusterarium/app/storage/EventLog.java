@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,13 @@ public final class EventLog {
     /** Deletes what was kept of a connection. */
     public static void delete(Path folder, String connection) throws IOException {
         Files.deleteIfExists(file(folder, connection));
+    }
+
+    /** Moves what was kept of a connection to its new name. */
+    public static void rename(Path folder, String connection, String newName) throws IOException {
+        if (Files.exists(file(folder, connection))) {
+            Files.move(file(folder, connection), file(folder, newName), StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     /**

@@ -272,6 +272,23 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     @Override
+    public synchronized void rename(String name, String newName) {
+        end(name);
+        Optional.ofNullable(saved.remove(name)).ifPresent(before -> saved.put(newName, before.withName(newName)));
+        keychain.thenAcceptAsync(store -> store.delete(name), threads);
+        // after the old session has ended, and before a new one begins
+        writing.execute(() -> {
+            saveFile();
+            try {
+                recorder.rename(name, newName);
+                EventLog.rename(access.events(), name, newName);
+            } catch (IOException e) {
+                warn(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    @Override
     public void forget(String name) {
         synchronized (this) {
             saved.remove(name);

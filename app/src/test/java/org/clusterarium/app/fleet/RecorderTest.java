@@ -74,14 +74,7 @@ class RecorderTest {
         Standing standing = new Standing(
                 Health.of(List.of(), Health.Circumstances.USUAL), Allowance.NONE, false, OptionalLong.empty());
         recorder.note(new DeploymentStatus(
-                NAME,
-                standing,
-                start,
-                now,
-                Figures.of(now, Optional.empty()),
-                List.of(),
-                List.of(seen),
-                Optional.empty()));
+                NAME, standing, start, now, Figures.of(now, Optional.empty()), List.of(), List.of(seen), List.of()));
         return recorder;
     }
 

@@ -127,6 +127,29 @@ class HistoryStoreTest {
         assertThat(store.deployments()).containsExactly("shop");
     }
 
+    @Test
+    void aNewNameKeepsThePastOfBothNames() throws IOException {
+        Incident night = incident(START, OptionalLong.of(START + HOUR));
+        store.add("shop", START, Map.of(ONE, Map.of(Metric.KEYS, 1L), OTHER, Map.of(Metric.KEYS, 5L)));
+        store.add("shop", START + MINUTE, Map.of(ONE, Map.of(Metric.KEYS, 9L)));
+        store.put("shop", night);
+        store.put("shop", snapshot(START, "0-100"));
+        store.put("shop", SlotSample.of(START, slot -> 7));
+        store.add("store", START + MINUTE, Map.of(ONE, Map.of(Metric.KEYS, 2L)));
+
+        store.rename("shop", "store");
+
+        assertThat(store.deployments()).containsExactly("store");
+        assertThat(store.points("store", ONE, Metric.KEYS, START, START + HOUR))
+                .extracting(Point::average)
+                .containsExactly(1L, 2L);
+        assertThat(store.points("store", OTHER, Metric.KEYS, START, START + HOUR))
+                .hasSize(1);
+        assertThat(store.incidents("store", START, START + DAY)).containsExactly(night);
+        assertThat(store.changes("store", START, START + DAY)).containsExactly(START);
+        assertThat(store.slots("store", START, START + DAY)).hasSize(1);
+    }
+
     private static Incident incident(long start, OptionalLong end) {
         return new Incident(
                 start,

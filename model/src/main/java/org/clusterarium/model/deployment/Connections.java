@@ -30,6 +30,14 @@ public interface Connections {
     /** Remembers for a saved connection what the user has decided about its state; does nothing for others. */
     void allow(String name, Allowance allowance);
 
+    /**
+     * Gives a saved connection another name, and ends it if it is open. It keeps its history, its events and what the user has decided about it. Its secrets
+     * are forgotten until it is opened and saved again.
+     *
+     * @param newName of no other saved connection
+     */
+    void rename(String name, String newName);
+
     /** Forgets a saved connection and its secrets. */
     void forget(String name);
 }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.incident.Incident;
 
@@ -52,9 +54,14 @@ public final class DayLog {
         return slices;
     }
 
-    /** Takes over what was recorded before the first slice of this log; in order of time. */
-    public void remember(List<Slice> earlier) {
-        earlier.reversed().forEach(complete::addFirst);
+    /** Takes over recorded slices that this log lacks. */
+    public void remember(List<Slice> recorded) {
+        Map<Long, Slice> all = new TreeMap<>();
+        recorded.forEach(slice -> all.put(slice.startMicros(), slice));
+        complete.forEach(slice -> all.put(slice.startMicros(), slice));
+        all.remove(startMicros);
+        complete.clear();
+        complete.addAll(all.values());
     }
 
     /** Notes how the deployment is at a moment; moments come in order of time. */

@@ -1,7 +1,9 @@
 package org.clusterarium.model.health;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
@@ -13,7 +15,7 @@ import org.clusterarium.model.incident.Incident;
  * @param snapshot that was judged
  * @param day the last 24 hours
  * @param incidents that this program has seen lately, the oldest first
- * @param lastIncident also one that was recorded before this program started; empty if none is known
+ * @param recorded incidents from the history, the oldest first: those of the last 24 hours, and at least the last one
  */
 public record DeploymentStatus(
         String name,
@@ -23,7 +25,25 @@ public record DeploymentStatus(
         Figures figures,
         List<DayLog.Slice> day,
         List<Incident> incidents,
-        Optional<Incident> lastIncident) {
+        List<Incident> recorded) {
+    /** Two processes that see the same incident differ by less in its start, in microseconds. */
+    public static final long SAME_START_MICROS = 3_000_000;
+
+    /** What this program has seen or the history knows, each once; the oldest first. */
+    public List<Incident> knownIncidents() {
+        Stream<Incident> others = recorded.stream()
+                .filter(one -> incidents.stream()
+                        .noneMatch(own -> Math.abs(own.startMicros() - one.startMicros()) <= SAME_START_MICROS));
+        return Stream.concat(others, incidents.stream())
+                .sorted(Comparator.comparingLong(Incident::startMicros))
+                .toList();
+    }
+
+    /** Also one that was recorded before this program started; empty if none is known. */
+    public Optional<Incident> lastIncident() {
+        return knownIncidents().reversed().stream().findFirst();
+    }
+
     public HealthState state() {
         return standing.health().state();
     }

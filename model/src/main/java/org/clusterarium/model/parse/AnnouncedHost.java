@@ -19,6 +19,8 @@ public final class AnnouncedHost {
             "(^[0-9a-f]{40} |(?:MOVED|ASK) [0-9]{1,5} )[0-9a-f]{40}.{0,6}?(?=:[0-9])",
             Pattern.DOTALL | Pattern.MULTILINE);
 
+    private static final int DIGITS = 40;
+
     private AnnouncedHost() {}
 
     /** The address or name, empty if it is none. */
@@ -28,7 +30,7 @@ public final class AnnouncedHost {
 
     /** Whether it must stay hidden. */
     public static boolean isSecret(String word) {
-        return SECRET.matcher(word).matches();
+        return word.length() >= DIGITS && SECRET.matcher(word).matches();
     }
 
     /** What a server said, such as a redirect, with {@code ?} where an address is none, as servers write it themselves. */
@@ -40,6 +42,21 @@ public final class AnnouncedHost {
 
     /** A reply to CLUSTER NODES with nothing where an address is none, so that each line is whole. */
     static String leftOutOf(String nodes) {
-        return IN_ITS_PLACE.matcher(nodes).replaceAll("$1");
+        return hasLongAddress(nodes) ? IN_ITS_PLACE.matcher(nodes).replaceAll("$1") : nodes;
+    }
+
+    /** The pattern takes longer than all the rest of reading a reply. An address usually reaches its first colon much sooner than such a secret. */
+    private static boolean hasLongAddress(String nodes) {
+        for (int line = 0; line < nodes.length(); line++) {
+            int colon = nodes.indexOf(':', line);
+            if (colon < 0 || colon - line > 2 * DIGITS) {
+                return colon >= 0;
+            }
+            line = nodes.indexOf('\n', line);
+            if (line < 0) {
+                return false;
+            }
+        }
+        return false;
     }
 }

@@ -48,7 +48,7 @@ public final class ClusterNodesParser {
     /** One line, which may be that of a reply or of nodes.conf. */
     static ClusterNode parseLine(String what, int number, String line) {
         FieldReader field = new FieldReader(what, number);
-        String[] words = line.split(" +");
+        String[] words = line.split(line.contains("  ") ? " +" : " ");
         if (words.length < FIXED_FIELDS) {
             throw field.malformed("expected at least " + FIXED_FIELDS + " fields, found " + words.length);
         }

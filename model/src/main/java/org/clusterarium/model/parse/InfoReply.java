@@ -56,10 +56,12 @@ public record InfoReply(Map<String, String> fields) {
     public List<NodeAddress> connectedReplicas() {
         List<NodeAddress> replicas = new ArrayList<>();
         fields.forEach((name, value) -> {
+            if (!name.startsWith("slave") || !Character.isDigit(name.charAt(name.length() - 1))) {
+                return;
+            }
             String host = word(value, "ip");
             long port = part(name, "port").orElse(0);
-            boolean listed = name.startsWith("slave") && Character.isDigit(name.charAt(name.length() - 1));
-            if (listed && !host.isEmpty() && port > 0 && port <= 65_535) {
+            if (!host.isEmpty() && port > 0 && port <= 65_535) {
                 replicas.add(new NodeAddress(host, (int) port, 0));
             }
         });
@@ -79,7 +81,7 @@ public record InfoReply(Map<String, String> fields) {
     public SortedMap<Integer, Long> keysByDatabase() {
         SortedMap<Integer, Long> keys = new TreeMap<>();
         fields.keySet().stream()
-                .filter(name -> DATABASE.matcher(name).matches())
+                .filter(name -> name.startsWith("db") && DATABASE.matcher(name).matches())
                 .limit(DATABASES_LOOKED_AT)
                 .forEach(name -> part(name, "keys")
                         .ifPresent(count -> keys.put(Integer.parseInt(name.substring("db".length())), count)));

@@ -23,7 +23,13 @@ public final class PlainText {
     /** For texts of several lines; a line cannot be written over. */
     public static String lines(String text) {
         String shown = escaped(text, true, "\\x%02x");
-        return shown.indexOf('\r') < 0 ? shown : shown.replaceAll("\r(?!\n)", "\\\\x0d");
+        // each line of INFO ends with both, and a pattern would be slow
+        for (int at = shown.indexOf('\r'); at >= 0; at = shown.indexOf('\r', at + 1)) {
+            if (!shown.startsWith("\n", at + 1)) {
+                return shown.replaceAll("\r(?!\n)", "\\\\x0d");
+            }
+        }
+        return shown;
     }
 
     /** For what leaves a program whose own texts rewrite a line. */

@@ -34,7 +34,8 @@ public final class SlotSet {
     }
 
     public static SlotSet ofRanges(Collection<SlotRange> ranges) {
-        BitSet bits = new BitSet(HashSlot.COUNT);
+        // no larger than its highest slot needs: each node tells the slots of all others
+        BitSet bits = new BitSet(0);
         ranges.forEach(range -> bits.set(range.first(), range.last() + 1));
         return new SlotSet(bits);
     }

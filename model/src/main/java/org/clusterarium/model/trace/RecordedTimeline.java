@@ -59,13 +59,16 @@ public final class RecordedTimeline implements Timeline {
         changed(snapshot.timeMicros());
     }
 
-    /** Forgets all but the newest snapshots and bus messages. Other events stay. */
+    /** Forgets all but the newest snapshots and bus messages, and how many messages there were before these snapshots. Other events stay. */
     public synchronized void shrink(int mostSnapshots, int mostMessages) {
         while (snapshots.size() > mostSnapshots) {
             snapshots.removeOldest();
         }
         while (traffic.size() > mostMessages) {
             traffic.removeOldest();
+        }
+        if (snapshots.size() > 0) {
+            counter.forgetBefore(snapshots.get(0).timeMicros());
         }
     }
 
@@ -209,6 +212,10 @@ public final class RecordedTimeline implements Timeline {
             if (counts.size() > capacitySeconds) {
                 counts.pollFirstEntry();
             }
+        }
+
+        void forgetBefore(long micros) {
+            counts.headMap(Math.floorDiv(micros, SECOND_MICROS)).clear();
         }
 
         /** Every second in which a message was sent and whose beginning is in {@code from <= second < to}, in time order. */

@@ -1,7 +1,9 @@
 package org.clusterarium.model.watch;
 
+import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.trace.Timeline;
 
@@ -9,9 +11,20 @@ import org.clusterarium.model.trace.Timeline;
 public final class RecordedDeployment implements Deployment {
     private final Recording recording;
     private final Timeline timeline;
+    private final Optional<Deployment> present;
 
     public RecordedDeployment(Recording recording) {
+        this(recording, Optional.empty());
+    }
+
+    /** Some minutes from the history of a deployment, with the way back to its present. */
+    public RecordedDeployment(Recording recording, Deployment present) {
+        this(recording, Optional.of(present));
+    }
+
+    private RecordedDeployment(Recording recording, Optional<Deployment> present) {
         this.recording = recording;
+        this.present = present;
         timeline = recording.timeline();
     }
 
@@ -38,5 +51,15 @@ public final class RecordedDeployment implements Deployment {
     @Override
     public Timeline timeline() {
         return timeline;
+    }
+
+    @Override
+    public Optional<History> history() {
+        return present.flatMap(Deployment::history);
+    }
+
+    @Override
+    public Deployment present() {
+        return present.orElse(this);
     }
 }

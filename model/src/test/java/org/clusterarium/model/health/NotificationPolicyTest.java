@@ -41,7 +41,7 @@ class NotificationPolicyTest {
                         Figures.of(now, Optional.empty()),
                         List.of(),
                         List.of(incident),
-                        Optional.of(incident)))
+                        List.of()))
                 .stream()
                 .map(news -> news.kind() + " " + news.state())
                 .toList();

@@ -93,14 +93,7 @@ public final class FleetScene implements Scene {
                     .map(DeploymentStatus::sinceMicros)
                     .orElse(now.timeMicros());
             status = Optional.of(new DeploymentStatus(
-                    name,
-                    standing,
-                    since,
-                    now,
-                    figures,
-                    day.slices(),
-                    tracker.incidents(),
-                    tracker.incidents().reversed().stream().findFirst()));
+                    name, standing, since, now, figures, day.slices(), tracker.incidents(), List.of()));
             if (second == 0) {
                 Stream.of(killed).forEach(host -> lab.inject(new Fault.KillHost(host)));
             }

@@ -90,6 +90,11 @@ final class OfferedConnections implements Connections {
     }
 
     @Override
+    public void rename(String name, String newName) {
+        throw new UnsupportedOperationException("No picture saves a connection");
+    }
+
+    @Override
     public void forget(String name) {
         throw new UnsupportedOperationException("No picture has saved connections");
     }

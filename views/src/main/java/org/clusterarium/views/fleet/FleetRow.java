@@ -1,6 +1,7 @@
 package org.clusterarium.views.fleet;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ConnectionLabel;
@@ -28,6 +29,11 @@ public record FleetRow(
     private int rank() {
         return state().map(Enum::ordinal)
                 .orElse(deployment.isPresent() ? HealthState.values().length : HealthState.values().length + 1);
+    }
+
+    /** Equal for two rows if only their figures and the reason of their state differ. */
+    List<Object> outline() {
+        return List.of(name, settings, deployment, state(), status.flatMap(DeploymentStatus::lastIncident));
     }
 
     /** Empty while it is not known. */

@@ -1,12 +1,16 @@
 package org.clusterarium.views.fleet;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.event.Event;
 import javafx.scene.Node;
@@ -21,6 +25,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.check.HealthState;
@@ -36,16 +41,22 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The deployments as a table. Each row leads to its deployment, by mouse or Enter. */
 final class FleetTable extends TableView<FleetRow> {
-    /** More rows take one line each. */
     private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
-
+    /** More rows take one line each. */
     private static final int MOST_TALL = 12;
 
     private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
     private static final double LITTLE_MEMORY = 0.1;
+    /** In a row of one line, the time stands beside the state. */
+    private static final double SINCE_EM = 4.5;
 
     private final FleetWords words;
     private final Quantities quantities;
+    /** By name. Cells follow these: a new item would make the table build all its cells again. */
+    private final Map<String, ObjectProperty<FleetRow>> latest = new HashMap<>();
+
+    private boolean isBrief;
+    private double fittedEm;
     private long movedNanos = System.nanoTime();
 
     FleetTable(FleetWords words, Locale language, FleetView.Ways ways) {
@@ -54,6 +65,7 @@ final class FleetTable extends TableView<FleetRow> {
         this.words = words;
         quantities = new Quantities(language);
         setId("fleet-table");
+        setPlaceholder(new Label());
         Spoken.name(this, words.text("column.name"));
         getStyleClass().add("fleet-table");
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
@@ -69,8 +81,8 @@ final class FleetTable extends TableView<FleetRow> {
         column("name", 18.5, this::name);
         column("problem", 28, this::problem);
         column("nodes", 6.5, row -> figure(words.nodes(row)));
-        column("memory", 10, this::memory);
-        column("commands", 9, row -> figure(words.commands(row)));
+        column("memory", 11, this::memory);
+        column("commands", 7.5, row -> figure(words.commands(row)));
         chart();
         column("outage", 9, row -> incident(row, ways));
     }
@@ -82,9 +94,20 @@ final class FleetTable extends TableView<FleetRow> {
                         .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
     }
 
-    /** With many rows, each takes one line. */
-    void setRowCount(int rows) {
-        pseudoClassStateChanged(BRIEF, rows > MOST_TALL);
+    /** Takes the newest figures of all rows. With many rows, each takes one line. */
+    void renew(List<FleetRow> rows) {
+        latest.keySet().retainAll(rows.stream().map(FleetRow::name).toList());
+        rows.forEach(row -> latest(row).set(row));
+        if (isBrief != rows.size() > MOST_TALL) {
+            isBrief = !isBrief;
+            pseudoClassStateChanged(BRIEF, isBrief);
+            fit(fittedEm);
+            refresh();
+        }
+    }
+
+    private ObjectProperty<FleetRow> latest(FleetRow row) {
+        return latest.computeIfAbsent(row.name(), name -> new SimpleObjectProperty<>(row));
     }
 
     private void column(String id, double em, Function<FleetRow, Node> content) {
@@ -100,7 +123,7 @@ final class FleetTable extends TableView<FleetRow> {
         column.setId("fleet-" + id);
         column.setSortable(false);
         column.setReorderable(false);
-        column.setCellValueFactory(line -> new ReadOnlyObjectWrapper<>(line.getValue()));
+        column.setCellValueFactory(line -> latest(line.getValue()));
         column.setCellFactory(all -> cell.get());
         if (!(id.equals("state") || id.equals("name") || id.equals("problem") || id.equals("day"))) {
             column.getStyleClass().add("align-right");
@@ -111,8 +134,10 @@ final class FleetTable extends TableView<FleetRow> {
 
     /** Columns keep their proportions at every size of the font. */
     void fit(double em) {
+        fittedEm = em;
         for (TableColumn<FleetRow, ?> column : getColumns()) {
-            double width = (Double) column.getUserData() * em;
+            double beside = isBrief && column.getId().equals("fleet-state") ? SINCE_EM : 0;
+            double width = ((Double) column.getUserData() + beside) * em;
             column.setMinWidth(column.getId().equals("fleet-problem") ? width / 2 : width);
             column.setPrefWidth(width);
         }
@@ -132,7 +157,8 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     private Node name(FleetRow row) {
-        return lines(label(row.name(), "fleet-name"), label(words.kind(row), "fleet-second"));
+        return lines(
+                label(row.name(), "fleet-name"), label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
     private Node problem(FleetRow row) {
@@ -140,7 +166,7 @@ final class FleetTable extends TableView<FleetRow> {
         problem.setWrapText(true);
         problem.setMinHeight(USE_PREF_SIZE);
         String next = words.next(row);
-        if (next.isEmpty()) {
+        if (next.isEmpty() || isBrief) {
             return problem;
         }
         Label second = label(next, "fleet-next");
@@ -182,8 +208,9 @@ final class FleetTable extends TableView<FleetRow> {
         return line;
     }
 
-    private static VBox lines(Label first, Label second) {
-        VBox lines = new VBox(first, second);
+    private Pane lines(Label first, Label second) {
+        first.setMinWidth(isBrief ? USE_PREF_SIZE : USE_COMPUTED_SIZE);
+        Pane lines = isBrief ? new HBox(first, second) : new VBox(first, second);
         lines.getStyleClass().add("fleet-lines");
         lines.setMaxHeight(USE_PREF_SIZE);
         return lines;
@@ -204,6 +231,8 @@ final class FleetTable extends TableView<FleetRow> {
     /** A cell whose content is made of the row, when the row has changed. */
     private static final class Content extends TableCell<FleetRow, FleetRow> {
         private final Function<FleetRow, Node> content;
+        private List<Object> shown = List.of();
+        private boolean isStyled;
 
         Content(Function<FleetRow, Node> content) {
             this.content = content;
@@ -214,8 +243,14 @@ final class FleetTable extends TableView<FleetRow> {
             super.updateItem(row, empty);
             Node made = row == null ? null : content.apply(row);
             String words = made == null ? "" : Spoken.words(made);
-            setGraphic(words.isEmpty() ? null : made);
-            setAccessibleText(words);
+            List<Object> now = row == null ? List.of() : List.of(row.name(), row.deployment(), words);
+            // to style, lay out and paint a cell costs far more than to make it
+            if (!now.equals(shown)) {
+                shown = now;
+                isStyled = false;
+                setGraphic(words.isEmpty() ? null : made);
+                setAccessibleText(words);
+            }
         }
 
         /** A row asks without a width. Wrapped text would then take a line for each letter, and one outage would fill the page. */
@@ -224,8 +259,11 @@ final class FleetTable extends TableView<FleetRow> {
             if (getGraphic() == null) {
                 return 0;
             }
-            // new content gets its font only with the next frame
-            getGraphic().applyCss();
+            if (!isStyled && getScene() != null) {
+                // new content gets its font only with the next frame
+                isStyled = true;
+                getGraphic().applyCss();
+            }
             double room = getTableColumn().getWidth()
                     - snappedLeftInset()
                     - snappedRightInset()

@@ -16,6 +16,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -64,6 +65,8 @@ public final class FleetView extends VBox {
     private final ChoiceBox<String> groups = new ChoiceBox<>();
     private final ObservableList<FleetRow> rows = FXCollections.observableArrayList();
     private final FleetTable table;
+    private final FleetIncidents incidents;
+    private final ToggleButton toIncidents = new ToggleButton();
     private final Subscription updates;
 
     public FleetView(FleetViewModel viewModel, Ways ways, Locale language) {
@@ -71,6 +74,7 @@ public final class FleetView extends VBox {
         this.ways = ways;
         words = new FleetWords(language, ZoneId.systemDefault());
         table = new FleetTable(words, language, ways);
+        incidents = new FleetIncidents(words, language, ways);
         setId("fleet");
         getStyleClass().add("fleet");
         getStylesheets()
@@ -82,7 +86,7 @@ public final class FleetView extends VBox {
         answer.setWrapText(true);
         answer.setMinHeight(USE_PREF_SIZE);
         rest.getStyleClass().add("page-detail");
-        VBox sentences = new VBox(answer, rest);
+        VBox sentences = new VBox(answer, rest, incidents.sentence());
         HBox.setHgrow(sentences, Priority.ALWAYS);
         groups.setId("fleet-groups");
         Spoken.name(groups, words.text("group.all"));
@@ -96,17 +100,30 @@ public final class FleetView extends VBox {
         notify.setId("fleet-notifications");
         notify.setMinWidth(USE_PREF_SIZE);
         notify.setOnAction(event -> ways.chooseNotifications());
-        HBox head = new HBox(sign, sentences, groups, notify, connect);
+        HBox head = new HBox(sign, sentences, groups, toIncidents, notify, connect);
         head.getStyleClass().add("answer");
-        VBox.setVgrow(table, Priority.ALWAYS);
+
         table.setItems(rows);
         table.setContextMenu(menu());
 
-        getChildren().setAll(head, table);
+        getChildren().setAll(head, pages());
         updates = Subscription.combine(
                 viewModel.rows().subscribe(now -> show()),
                 viewModel.group().subscribe(now -> show()),
                 answer.fontProperty().subscribe(font -> table.fit(font.getSize() / 1.85)));
+    }
+
+    /** The incidents take the place of the deployments while their button is pressed. */
+    private Node pages() {
+        toIncidents.setId("fleet-to-incidents");
+        toIncidents.setGraphic(new FontIcon("mdi2h-history"));
+        toIncidents.setMinWidth(USE_PREF_SIZE);
+        toIncidents.setOnAction(event -> takeFocus());
+        incidents.list().visibleProperty().bind(toIncidents.selectedProperty());
+        table.visibleProperty().bind(toIncidents.selectedProperty().not());
+        StackPane pages = new StackPane(table, incidents.list());
+        VBox.setVgrow(pages, Priority.ALWAYS);
+        return pages;
     }
 
     /** Ends the updates. */
@@ -116,7 +133,7 @@ public final class FleetView extends VBox {
 
     /** The keys go to the table. */
     public void takeFocus() {
-        table.requestFocus();
+        (table.isVisible() ? table : incidents.list()).requestFocus();
     }
 
     private void show() {
@@ -133,8 +150,10 @@ public final class FleetView extends VBox {
         List<FleetRow> shown = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();
-        answer.setText(words.answer(shown));
+        answer.setText(all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.answer(shown));
         rest.setText(words.rest(shown));
+        Parts.show(rest, !rest.getText().isEmpty());
+        toIncidents.setText(words.text("incidents.button", incidents.show(shown)));
         sign.getChildren()
                 .setAll(shown.stream()
                         .flatMap(row -> row.state().stream())
@@ -153,7 +172,7 @@ public final class FleetView extends VBox {
     }
 
     private void update(List<FleetRow> now) {
-        table.setRowCount(now.size());
+        table.renew(now);
         Map<String, FleetRow> byName = new HashMap<>();
         now.forEach(row -> byName.put(row.name(), row));
         boolean isSame = rows.size() == now.size() && rows.stream().allMatch(row -> byName.containsKey(row.name()));
@@ -167,7 +186,10 @@ public final class FleetView extends VBox {
                     : now.get(at);
             if (at >= rows.size()) {
                 rows.add(next);
-            } else if (!next.equals(rows.get(at))) {
+            } else if (next != rows.get(at)
+                    && (!words.next(next).isEmpty()
+                            || !words.problem(next).equals(words.problem(rows.get(at)))
+                            || !next.outline().equals(rows.get(at).outline()))) {
                 rows.set(at, next);
             }
         }

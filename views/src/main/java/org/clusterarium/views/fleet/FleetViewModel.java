@@ -27,6 +27,8 @@ import org.clusterarium.model.watch.Deployment;
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
 public final class FleetViewModel {
     private static final long PACE_MICROS = 500_000;
+    /** So often new figures of healthy deployments are shown. To paint them costs as much as to ask the servers. */
+    private static final long CALM_MICROS = 5_000_000;
 
     private final List<Deployment> open;
     private final Supplier<Optional<Connections>> connections;
@@ -35,6 +37,7 @@ public final class FleetViewModel {
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
     private final ObjectProperty<Optional<Notifications>> notifications = new SimpleObjectProperty<>(Optional.empty());
     private long restMicros;
+    private long shownMicros;
 
     /** @param open changes with the deployments of the window */
     public FleetViewModel(List<Deployment> open, Supplier<Optional<Connections>> connections) {
@@ -60,6 +63,11 @@ public final class FleetViewModel {
     /** The group that is shown; empty for all. */
     public ObjectProperty<String> group() {
         return group;
+    }
+
+    /** Whether saved connections may exist that have no row yet. */
+    boolean isStarting() {
+        return connections.get().filter(known -> known.saved().isEmpty()).isEmpty();
     }
 
     /** The groups that the user has made. */
@@ -101,15 +109,37 @@ public final class FleetViewModel {
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
+        shownMicros += elapsedWallMicros;
 
         if (restMicros <= 0) {
             restMicros = PACE_MICROS;
-            refresh();
+            List<FleetRow> next = read();
+            if (shownMicros >= CALM_MICROS || !isCalm(next)) {
+                show(next);
+            }
         }
+    }
+
+    /** Whether all are healthy, and only figures differ from what is shown. */
+    private boolean isCalm(List<FleetRow> next) {
+        return next.stream().allMatch(row -> row.state().orElse(HealthState.HEALTHY) == HealthState.HEALTHY)
+                && next.stream()
+                        .map(FleetRow::outline)
+                        .toList()
+                        .equals(rows.get().stream().map(FleetRow::outline).toList());
     }
 
     /** Reads everything again. */
     public void refresh() {
+        show(read());
+    }
+
+    private void show(List<FleetRow> next) {
+        shownMicros = 0;
+        rows.set(next);
+    }
+
+    private List<FleetRow> read() {
         Map<String, DeploymentStatus> statuses = new LinkedHashMap<>();
         fleet.get().now().forEach(status -> statuses.put(status.name(), status));
         List<FleetRow> next = new ArrayList<>();
@@ -127,6 +157,6 @@ public final class FleetViewModel {
                 .forEach(saved ->
                         next.add(new FleetRow(saved.name(), Optional.of(saved), Optional.empty(), Optional.empty())));
         next.sort(FleetRow.WORST_FIRST);
-        rows.set(List.copyOf(next));
+        return List.copyOf(next);
     }
 }

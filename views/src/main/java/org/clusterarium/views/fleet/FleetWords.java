@@ -60,6 +60,12 @@ final class FleetWords {
     String answer(List<FleetRow> rows) {
         List<FleetRow> seen =
                 rows.stream().filter(row -> row.state().isPresent()).toList();
+        boolean isConnecting = rows.stream()
+                .anyMatch(row -> row.deployment().isPresent() && row.state().isEmpty());
+        if (isConnecting && seen.stream().allMatch(row -> row.state().equals(Optional.of(HealthState.HEALTHY)))) {
+            // it is too early to say that all are healthy
+            return texts.get("connecting");
+        }
         if (seen.isEmpty()) {
             return texts.get(rows.isEmpty() ? "answer.none" : "answer.closed");
         }
@@ -118,13 +124,21 @@ final class FleetWords {
                 .orElse("");
     }
 
+    /** Label and group. */
+    String tags(FleetRow row) {
+        return String.join(" · ", filled(label(row), row.group()));
+    }
+
+    private static String label(FleetRow row) {
+        return row.label() == ConnectionLabel.NONE ? "" : row.label().name();
+    }
+
     /** Label, product, kind and group. */
     String kind(FleetRow row) {
-        String label = row.label() == ConnectionLabel.NONE ? "" : row.label().name();
         String version =
                 sentence(row.status().map(status -> status.figures().version()).orElse(""));
         String kind = figures(row).isPresent() ? row.status().map(this::shape).orElse("") : "";
-        return Stream.of(label, String.join(texts.get("comma"), filled(version, kind)), row.group())
+        return Stream.of(label(row), String.join(texts.get("comma"), filled(version, kind)), row.group())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

@@ -64,7 +64,7 @@ public final class HistoryWords {
                 .map(worst -> text(
                         review.incidents().size() == 1 ? "answer.one" : "answer.many",
                         when,
-                        headline(review, worst),
+                        headline(worst, moment(worst.startMicros(), review)),
                         review.incidents().size()))
                 .orElseGet(() -> text(
                         review.chart().lines().isEmpty()
@@ -114,8 +114,14 @@ public final class HistoryWords {
                 .orElseGet(() -> text("when.period", minute(period.fromMicros()), minute(period.toMicros())));
     }
 
-    private String headline(Review review, Incident incident) {
-        String when = moment(incident.startMicros(), review);
+    /** The heart of an incident as a part of a sentence, such as "writes stopped for 7.9 s at 01:54". */
+    public String headline(Incident incident, long nowMicros) {
+        return headline(
+                incident,
+                moment(incident.startMicros(), Times.at(nowMicros, zone).toLocalDate()));
+    }
+
+    private String headline(Incident incident, String when) {
         if (incident.refusalMicros().isPresent()) {
             return text(
                     "headline.refused", when, duration(incident.refusalMicros().getAsLong()));
@@ -133,8 +139,13 @@ public final class HistoryWords {
 
     /** "at 01:54", with the day unless it is clear. */
     private String moment(long micros, Review review) {
-        LocalDate clear = Times.wholeDay(review.period(), zone)
-                .orElse(Times.at(review.nowMicros(), zone).toLocalDate());
+        return moment(
+                micros,
+                Times.wholeDay(review.period(), zone)
+                        .orElse(Times.at(review.nowMicros(), zone).toLocalDate()));
+    }
+
+    private String moment(long micros, LocalDate clear) {
         return Times.at(micros, zone).toLocalDate().equals(clear)
                 ? text("moment.today", format("clock", micros))
                 : text("moment.day", format("clock", micros), format("day", micros));

@@ -18,6 +18,10 @@ import org.clusterarium.model.incident.Incident;
  */
 public record Review(
         Optional<Span> span, Chart chart, List<Incident> incidents, Optional<List<SlotSample>> slots, long nowMicros) {
+    /** By state; among equals, the one that refused writes longest comes first. */
+    public static final Comparator<Incident> WORST_FIRST =
+            Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident));
+
     public Review {
         incidents = List.copyOf(incidents);
     }
@@ -28,8 +32,7 @@ public record Review(
 
     /** The incident with the worst state; among equals, the one that refused writes longest, then the newest. */
     public Optional<Incident> worst() {
-        return incidents.stream()
-                .min(Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident)));
+        return incidents.stream().min(WORST_FIRST);
     }
 
     /** The incident that began then, if the period has it; otherwise the worst. */

@@ -1,6 +1,5 @@
 package org.clusterarium.views.nodes;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -21,7 +19,6 @@ import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.StackPane;
-import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.NodeId;
@@ -40,18 +37,10 @@ public final class NodesView extends StackPane {
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
 
     private static final long MILLIS_PER_SECOND = 1_000;
-    /** Headers are written in bold letters, which are wider. */
-    private static final double BOLD = 1.1;
-    /** The sign of a node beside its role. */
-    private static final double GLYPH_EM = 1.6;
     /** As in the style sheet. */
     private static final double ROW_EM = 2;
-    /** Header, scroll bar and margins. */
-    private static final double AROUND_EM = 5.8;
-    /** Figures grow. */
-    private static final String SHORTEST = "99,999";
-    /** The longest texts: to measure one takes as long as to draw it. */
-    private static final int MOST_MEASURED = 10;
+    /** Header and margins. */
+    private static final double AROUND_EM = 3.9;
     /** All other columns are figures. */
     private static final Set<String> WORDS = Set.of("shard", "name", "role", "version");
 
@@ -63,12 +52,7 @@ public final class NodesView extends StackPane {
     /** Has the font of the table, at every zoom. */
     private final Label ruler = new Label();
 
-    private final List<Runnable> widths = new ArrayList<>();
-    /** Shown where nodes tell such figures: simulations and recordings have none. */
-    private final List<TableColumn<NodeRow, NodeRow>> vitals = new ArrayList<>();
-
-    private boolean hasVitals;
-    private boolean isFitted;
+    private final NodeColumns columns = new NodeColumns(this::fit);
     private boolean isShowing;
 
     /** @param texts of the bundle {@code Nodes} */
@@ -106,15 +90,7 @@ public final class NodesView extends StackPane {
                 row -> text(row.answer(), quantities::millis));
         add("worst", row -> row.worstAnswer().orElse(-1), row -> text(row.worstAnswer(), quantities::millis));
         add("version", NodeRow::version, NodeRow::version);
-        addVital("clients", NodeVitals::clients, quantities::count);
-        addVital("unsaved", NodeVitals::unsavedChanges, quantities::count);
-        addVital("slowlog", NodeVitals::slowCommands, quantities::count);
-        addVital("uptime", NodeVitals::uptimeSeconds, seconds -> quantities.duration(seconds * MILLIS_PER_SECOND));
-        addVital("hits", vitals -> hundredths(vitals.hitRate()), percent -> percent + " %");
-        addVital(
-                "fragmentation",
-                vitals -> hundredths(vitals.fragmentation()),
-                ratio -> String.format(texts.locale(), "%.2f", ratio / 100.0));
+        addVitals(quantities);
         table.setTableMenuButtonVisible(true);
         table.setItems(rows);
         table.setSortPolicy(all -> {
@@ -124,7 +100,8 @@ public final class NodesView extends StackPane {
         Parts.show(ruler, false);
         getChildren().setAll(table, ruler);
         updates = Subscription.combine(
-                ruler.fontProperty().subscribe(font -> isFitted = false),
+                ruler.fontProperty().subscribe(font -> fit()),
+                table.widthProperty().subscribe(width -> fit()),
                 viewModel.rows().subscribe(now -> show(now, table.isHover())),
                 table.getSelectionModel().selectedItemProperty().subscribe(chosen -> {
                     if (chosen != null && !isShowing) {
@@ -133,25 +110,38 @@ public final class NodesView extends StackPane {
                 }));
     }
 
+    /** Simulations and recordings have no such figures. */
+    private void addVitals(Quantities quantities) {
+        addVital("clients", NodeVitals::clients, quantities::count);
+        addVital("unsaved", NodeVitals::unsavedChanges, quantities::count);
+        addVital("slowlog", NodeVitals::slowCommands, quantities::count);
+        addVital("uptime", NodeVitals::uptimeSeconds, seconds -> quantities.duration(seconds * MILLIS_PER_SECOND));
+        addVital("hits", vitals -> hundredths(vitals.hitRate()), percent -> percent + " %");
+        addVital(
+                "fragmentation",
+                vitals -> hundredths(vitals.fragmentation()),
+                ratio -> String.format(texts.locale(), "%.2f", ratio / 100.0));
+    }
+
     private static OptionalLong hundredths(OptionalDouble ratio) {
         return ratio.isPresent() ? OptionalLong.of(Math.round(ratio.getAsDouble() * 100)) : OptionalLong.empty();
     }
 
     private void addVital(String id, Function<NodeVitals, OptionalLong> figure, Function<Long, String> words) {
         Function<NodeRow, OptionalLong> value = row -> row.vitals().map(figure).orElse(OptionalLong.empty());
-        TableColumn<NodeRow, NodeRow> column =
-                add(id, row -> value.apply(row).orElse(-1), row -> text(value.apply(row), words));
-        column.setVisible(false);
-        vitals.add(column);
+        add(id, row -> value.apply(row).orElse(-1), row -> text(value.apply(row), words));
     }
 
     private static String text(OptionalLong figure, Function<Long, String> words) {
         return figure.isPresent() ? words.apply(figure.getAsLong()) : "";
     }
 
-    private <T extends Comparable<? super T>> TableColumn<NodeRow, NodeRow> add(
+    private <T extends Comparable<? super T>> void add(
             String id, Function<NodeRow, T> value, Function<NodeRow, String> text) {
         TableColumn<NodeRow, NodeRow> column = new TableColumn<>(texts.get("column." + id));
+        // what a silent node said last is no longer true
+        Function<NodeRow, String> shown =
+                row -> row.answers() || WORDS.contains(id) || id.equals("slots") ? text.apply(row) : "";
         column.setId("nodes-" + id);
         column.setCellValueFactory(line -> new ReadOnlyObjectWrapper<>(line.getValue()));
         column.setComparator(Comparator.comparing(value));
@@ -168,11 +158,7 @@ public final class NodesView extends StackPane {
             @Override
             protected void updateItem(@Nullable NodeRow row, boolean empty) {
                 super.updateItem(row, empty);
-                // what a silent node said last is no longer true
-                setText(
-                        row == null || !row.answers() && !WORDS.contains(id) && !id.equals("slots")
-                                ? ""
-                                : text.apply(row));
+                setText(row == null ? "" : shown.apply(row));
                 if (id.equals("role")) {
                     setGraphic(row == null ? null : glyph);
                     Optional.ofNullable(row).ifPresent(one -> glyph.show(one.isMaster(), !one.answers(), one.shard()));
@@ -182,21 +168,11 @@ public final class NodesView extends StackPane {
             }
         });
         table.getColumns().add(column);
-        widths.add(() -> column.setPrefWidth(Stream.concat(
-                        rows.stream().map(text), Stream.of(id.equals("role") ? texts.get("silent") : ""))
-                .sorted(Comparator.comparing(String::length).reversed())
-                .limit(MOST_MEASURED)
-                .mapToDouble(one -> width(one)
-                        + (id.equals("role") ? GLYPH_EM * ruler.getFont().getSize() : 0))
-                .reduce(Math.max(BOLD * width(column.getText()), width(SHORTEST)), Math::max)));
-        return column;
+        columns.add(new NodeColumns.Column(id, column, shown, row -> standsOut(row, id)));
     }
 
-    /** Of a cell with this text, and with room for the arrow that tells by what is sorted. */
-    private double width(String text) {
-        Text measured = new Text(text);
-        measured.setFont(ruler.getFont());
-        return measured.getLayoutBounds().getWidth() + 2 * ruler.getFont().getSize();
+    private void fit() {
+        columns.fit(rows, table.getWidth(), ruler.getFont());
     }
 
     /** Whether this figure is much worse than usual. */
@@ -233,16 +209,7 @@ public final class NodesView extends StackPane {
                 ? Comparator.comparing(row -> places.getOrDefault(row.id(), places.size()))
                 : Objects.requireNonNullElse(table.getComparator(), (_, _) -> 0);
         rows.setAll(now.stream().sorted(order).toList());
-        boolean isTold = now.stream().anyMatch(row -> row.vitals().isPresent());
-        if (isTold != hasVitals) {
-            hasVitals = isTold;
-            isFitted = false;
-            vitals.forEach(column -> column.setVisible(isTold));
-        }
-        if (!isFitted && !now.isEmpty()) {
-            isFitted = true;
-            widths.forEach(Runnable::run);
-        }
+        fit();
         if (chosen != null) {
             now.stream()
                     .filter(row -> row.id().equals(chosen.id()))

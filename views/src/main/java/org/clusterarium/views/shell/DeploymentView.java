@@ -130,6 +130,18 @@ final class DeploymentView extends VBox {
         return window.timeline();
     }
 
+    /** Whether it shows the present of real servers, without moving messages or slots. */
+    boolean standsStill() {
+        return window.moment().live().get()
+                && window.moment()
+                        .deployment()
+                        .get()
+                        .flatMap(Deployment::remote)
+                        .isPresent()
+                && window.operations().running().shown().get().isEmpty()
+                && (!body.getChildren().contains(picture) || picture.isByShard());
+    }
+
     void draw() {
         if (body.getChildren().contains(picture)) {
             picture.draw();

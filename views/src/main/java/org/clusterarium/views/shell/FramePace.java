@@ -15,6 +15,9 @@ final class FramePace {
     private static final long RESTING = SECOND / 4;
     private static final long CALM = SECOND / 10;
     private static final long LIVELY = SECOND / 40;
+    /** What the user has asked for is usually on the screen by then. */
+    private static final long STILL_AFTER = 5 * SECOND;
+
     private static final long CALM_AFTER = 60 * SECOND;
     private static final long RESTING_AFTER = 5 * CALM_AFTER;
 
@@ -24,6 +27,8 @@ final class FramePace {
         SOMEBODY,
         /** A user who has asked for reduced motion: what changes by itself does so in steps, once a second. */
         WITHOUT_MOTION,
+        /** A user who looks at servers in the present, on a page where nothing moves. Their figures change once a second. */
+        OPERATOR,
         /** They watch without touching anything. */
         CLASS
     }
@@ -66,7 +71,8 @@ final class FramePace {
         if (audience == Audience.NOBODY) {
             return untouched > CALM_AFTER ? UNSEEN_CALM : UNSEEN;
         }
-        if (audience == Audience.WITHOUT_MOTION && untouched > SECOND) {
+        if (audience == Audience.WITHOUT_MOTION && untouched > SECOND
+                || audience == Audience.OPERATOR && untouched > STILL_AFTER) {
             return SECOND;
         }
         if (hasDevice) {

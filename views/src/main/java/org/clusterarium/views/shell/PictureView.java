@@ -311,6 +311,10 @@ final class PictureView extends StackPane {
         views.slotMap().setNodeMenu(id -> hostsModel.node(id).map(menu::of));
     }
 
+    boolean isByShard() {
+        return topology.isByShard();
+    }
+
     void draw() {
         canvases.forEach(FrameView::renderFrame);
         if (!window.presenting().get()) {

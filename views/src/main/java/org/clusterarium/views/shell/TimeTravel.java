@@ -12,7 +12,7 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.model.watch.PastDeployment;
+import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.history.HistoryView;
 import org.clusterarium.views.history.HistoryViewModel;
 import org.clusterarium.views.history.HistoryWords;
@@ -106,7 +106,7 @@ final class TimeTravel implements HistoryView.Ways {
             read(
                     present,
                     history -> PastReader.read(history, present.name(), around, micros)
-                            .map(recording -> new PastDeployment(present, recording))
+                            .map(recording -> new RecordedDeployment(recording, present))
                             .<Runnable>map(past -> () -> arrive(past, micros, slackMicros))
                             .orElse(() -> tell(words().text("travel.unknown", words().minute(micros)))));
         });

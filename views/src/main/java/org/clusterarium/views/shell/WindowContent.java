@@ -192,6 +192,11 @@ final class WindowContent extends StackPane {
                 || window.operations().asking().get().isPresent();
     }
 
+    /** Whether the page changes only when servers tell something new. */
+    boolean standsStill() {
+        return window.page().get() instanceof Page.All || deployment != null && deployment.standsStill();
+    }
+
     void draw() {
         if (window.page().get() instanceof Page.Watching) {
             deployment().draw();

@@ -121,7 +121,12 @@ public final class WindowView extends StackPane {
     }
 
     void onFrame(long elapsedNanos) {
-        window.moment().deployment().get().ifPresent(shown -> shown.untouched(driver.isCalm()));
+        window.moment()
+                .deployment()
+                .get()
+                // behind the page of all deployments, servers are asked as little as all others
+                .filter(shown -> shown.remote().isEmpty() || !(window.page().get() instanceof Page.All))
+                .ifPresent(shown -> shown.untouched(driver.isCalm()));
         pulse(Math.min(elapsedNanos / NANOS_PER_MICRO, LONGEST_FRAME_MICROS));
         // time goes on in a window that is minimised, but its pictures are invisible
         if (audience() != FramePace.Audience.NOBODY) {
@@ -149,7 +154,10 @@ public final class WindowView extends StackPane {
         if (window.presenting().get()) {
             return FramePace.Audience.CLASS;
         }
-        return window.reduceMotion().get() ? FramePace.Audience.WITHOUT_MOTION : FramePace.Audience.SOMEBODY;
+        if (window.reduceMotion().get()) {
+            return FramePace.Audience.WITHOUT_MOTION;
+        }
+        return content != null && content.standsStill() ? FramePace.Audience.OPERATOR : FramePace.Audience.SOMEBODY;
     }
 
     /**

@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
@@ -14,7 +16,7 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** Draws a cluster by shard. A disc is a master, a ring a replica, a dashed ring with a cross a node that does not answer. */
+/** Draws servers by shard. A disc is a master, a ring a replica, a dashed ring with a cross a node that does not answer. */
 final class ShardPainter {
     /** More names than the widest line holds, so that it still ends with an ellipsis. */
     private static final int MOST_NAMED = 200;
@@ -33,11 +35,11 @@ final class ShardPainter {
         quantities = new Quantities(messages.locale());
     }
 
-    /** Whether it has a master with slots that answers, and no replica that could take over. */
-    static boolean lacksReplica(ShardShape shard, TopologyLayout layout) {
+    /** Whether it has a master with data that answers, and no replica that could take over. */
+    static boolean lacksReplica(ShardShape shard, TopologyLayout layout, ClusterTopology topology) {
         List<NodeShape> up =
                 nodes(shard, layout).stream().filter(node -> !isSilent(node)).toList();
-        return up.stream().anyMatch(node -> !node.node().slots().isEmpty())
+        return up.stream().anyMatch(node -> topology.isServing(node.node()))
                 && up.stream().noneMatch(node -> node.node().isReplica());
     }
 
@@ -64,12 +66,12 @@ final class ShardPainter {
     void drawShard(GraphicsContext graphics, ShardShape shard, TopologyLayout layout) {
         double zoom = brush.zoom();
         double y = shard.y() + ShardLayout.TITLE * zoom / 2;
-        boolean lacks = lacksReplica(shard, layout);
+        boolean lacks = lacksReplica(shard, layout, words.topology());
         boolean isNamed = layout.detail() != Detail.DOTS;
         String number = shard.shard() < 0 ? "" : Integer.toString(shard.shard() + 1);
         if (isNamed) {
             double x = shard.x() + ShardLayout.MARGIN * zoom;
-            String title = messages.get(number.isEmpty() ? "shard.none" : "shard.title", number);
+            String title = title(shard, number);
             write(graphics, title, x, y, Lettering.BODY, Token.MUTED);
             x += brush.width(title, Lettering.BODY) + 10 * zoom;
             write(graphics, lacks ? messages.get("shard.noReplica") : "", x, y, Lettering.TITLE, Token.WARN);
@@ -81,6 +83,18 @@ final class ShardPainter {
             write(graphics, fitting, x, y, Lettering.SMALL, lacks ? Token.WARN : Token.MUTED);
         }
         drawSlots(graphics, shard, layout, (ShardLayout.FOOT / (isNamed ? 1 : 2) - 4) * zoom);
+    }
+
+    private String title(ShardShape shard, String number) {
+        if (shard.shard() == ShardShape.SENTINELS) {
+            return messages.get("shard.sentinels");
+        }
+        if (words.topology().has(Capability.SLOTS)) {
+            return messages.get(number.isEmpty() ? "shard.none" : "shard.title", number);
+        }
+        return shard.name().isEmpty()
+                ? messages.get("shard.group")
+                : brush.cut(shard.name(), shard.width() / 2, Lettering.BODY);
     }
 
     private void drawSlots(GraphicsContext graphics, ShardShape shard, TopologyLayout layout, double height) {

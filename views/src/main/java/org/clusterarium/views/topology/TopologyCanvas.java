@@ -22,6 +22,7 @@ final class TopologyCanvas {
     private final RackPainter racks;
     private final NodePainter nodes;
     private final ShardPainter shards;
+    private final SentinelPainter sentinels;
     private final LinkPainter linkPainter;
     private final ParticlePainter particles;
     private final Sprites captions;
@@ -70,6 +71,7 @@ final class TopologyCanvas {
         racks = new RackPainter(brush, messages);
         nodes = new NodePainter(brush, words);
         shards = new ShardPainter(brush, messages, words);
+        sentinels = new SentinelPainter(brush, messages);
         linkPainter = new LinkPainter(brush, messages);
         Sprites messagesBelow = canvas.addSpritesBelow(1);
         captions = canvas.addSpritesBelow(2);
@@ -114,7 +116,7 @@ final class TopologyCanvas {
         long counted = moves.isEmpty() ? countedMicros(frame, viewModel) : frame.timeMicros();
         Upper upper = new Upper(still, frame.promoted(), Set.copyOf(viewModel.hidden()), moves, counted);
         if (!drawnAbove.equals(Optional.of(upper))) {
-            drawUpper(canvas.wiped(1), frame, moves, viewModel.reduceMotion().get());
+            drawUpper(canvas.wiped(1), frame, moves, viewModel);
         }
         drawnAbove = Optional.of(upper);
     }
@@ -129,10 +131,18 @@ final class TopologyCanvas {
         return counts ? isLive ? Math.floorDiv(frame.timeMicros(), CALM_MICROS) : frame.timeMicros() : 0;
     }
 
-    private void drawUpper(GraphicsContext upper, TopologyFrame frame, List<SlotMove> moves, boolean isStill) {
-        movePainter.draw(upper, frame.layout(), links, moves, frame.timeMicros(), isStill);
+    private void drawUpper(
+            GraphicsContext upper, TopologyFrame frame, List<SlotMove> moves, TopologyViewModel viewModel) {
+        movePainter.draw(
+                upper,
+                frame.layout(),
+                links,
+                moves,
+                frame.timeMicros(),
+                viewModel.reduceMotion().get());
         if (isByShard()) {
             shards.drawWords(upper, frame, canvas.canvasHeight());
+            sentinels.draw(upper, layout, viewModel.moment().snapshot().get());
         } else {
             drawMoving(upper, frame);
         }

@@ -96,6 +96,11 @@ public final class TopologyView extends StackPane implements FrameView {
         viewModel.presented().set(presented);
     }
 
+    /** Whether the last picture was by shard: it has no moving messages. */
+    public boolean isByShard() {
+        return !frame.layout().shards().isEmpty();
+    }
+
     /** Puts controls at the far end of the title row. */
     public void addAtEnd(Node... nodes) {
         panel.addAtEnd(nodes);
@@ -190,14 +195,15 @@ public final class TopologyView extends StackPane implements FrameView {
 
     /** Servers outside a cluster have no bus, and a picture by shard shows none. */
     private void showHeader() {
-        boolean isByShard = !frame.layout().shards().isEmpty();
+        boolean isByShard = isByShard();
         boolean hasBus =
                 !isByShard && viewModel.moment().snapshot().get().topology().has(Capability.BUS);
         Parts.show(
                 legend, hasBus && getWidth() >= LEGEND_FROM * canvas.palette().zoom());
         Parts.show(rate, hasBus);
         Parts.show(grouping, viewModel.hasChoice());
-        grouping.setText(messages.get(isByShard ? "grouping.host" : "grouping.shard"));
+        boolean hasSlots = viewModel.moment().snapshot().get().topology().has(Capability.SLOTS);
+        grouping.setText(messages.get(isByShard ? "grouping.host" : hasSlots ? "grouping.shard" : "grouping.master"));
     }
 
     private void describe() {

@@ -25,7 +25,6 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.SlotMove;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -114,21 +113,20 @@ public final class TopologyViewModel {
         return reduceMotion;
     }
 
-    /** Whether a cluster that could be shown by shard is shown by host, with the messages between its nodes. */
+    /** Whether servers that could be shown by shard are shown by host, with the messages between them. */
     BooleanProperty byHost() {
         return byHost;
     }
 
     /** Whether the nodes can be shown by shard. Labs are about hosts and messages; so is a presentation. */
     boolean hasChoice() {
+        ClusterTopology topology = moment.snapshot().get().topology();
         return !presented.get()
                 && moment.deployment()
                         .get()
                         .filter(shown -> shown.present().kind() == DeploymentKind.REMOTE)
                         .isPresent()
-                && moment.snapshot().get().topology().has(Capability.SLOTS)
-                && moment.snapshot().get().topology().masters().stream()
-                        .anyMatch(master -> !master.slots().isEmpty());
+                && topology.masters().stream().anyMatch(topology::isServing);
     }
 
     /** Whether a class looks at it: the murmur of PING and PONG is left out. */

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import javafx.scene.control.Hyperlink;
 import javafx.stage.Stage;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
@@ -37,7 +38,7 @@ class FleetViewModelTest {
     private final FleetViewModel fleet = new FleetViewModel(open, Optional::empty);
     private final FleetWords words = new FleetWords(Locale.ENGLISH, ZoneOffset.UTC);
 
-    private static DeploymentStatus status(Deployment of, HealthState state, Optional<Incident> outage) {
+    private static DeploymentStatus status(Deployment of, HealthState state, List<Incident> recorded) {
         DeploymentSnapshot now = of.timeline().snapshotAt(of.nowMicros());
         return new DeploymentStatus(
                 of.name(),
@@ -47,17 +48,17 @@ class FleetViewModelTest {
                 Figures.of(now, Optional.empty()),
                 List.of(),
                 List.of(),
-                outage);
+                recorded);
     }
 
     private void see(HealthState ofShop, HealthState ofLab) {
         fleet.fleet()
                 .set(() -> List.of(
-                        status(shop, ofShop, Optional.empty()),
+                        status(shop, ofShop, List.of()),
                         status(
                                 lab,
                                 ofLab,
-                                Optional.of(new Incident(
+                                List.of(new Incident(
                                         0,
                                         OptionalLong.empty(),
                                         HealthState.OUTAGE,
@@ -98,12 +99,50 @@ class FleetViewModelTest {
     }
 
     @Test
+    void theFirstPageNamesTheWorstIncidentOfTheNight() {
+        long now = shop.nowMicros();
+        Incident outage = incident(now - 6 * 3_600 * SECOND, HealthState.OUTAGE);
+        Incident later = incident(now - 3_600 * SECOND, HealthState.AT_RISK);
+        Incident old = incident(now - 30 * 3_600 * SECOND, HealthState.OUTAGE);
+        fleet.fleet().set(() -> List.of(status(shop, HealthState.HEALTHY, List.of(old, outage, later))));
+        fleet.refresh();
+        List<Object> opened = new ArrayList<>();
+        FleetView.Ways ways = (FleetView.Ways) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {FleetView.Ways.class},
+                (proxy, method, arguments) -> opened.add(arguments[1]));
+
+        String sentence = FxStage.onFx(() -> {
+            Hyperlink worst = (Hyperlink) new FleetView(fleet, ways, Locale.ENGLISH).lookup("#fleet-worst");
+            worst.fire();
+            return worst.getText();
+        });
+
+        assertThat(sentence)
+                .startsWith("2 incidents in the last 24 hours. The worst was in shop: writes stopped for 8.0 s");
+        assertThat(opened).containsExactly(outage);
+    }
+
+    private static Incident incident(long start, HealthState worst) {
+        OptionalLong end = OptionalLong.of(start + 8 * SECOND);
+        return new Incident(start, end, worst, List.of(new IncidentFact.WritesRefused(start, 1, end)), Map.of());
+    }
+
+    @Test
     void productionComesFirstAmongEqualOnes() {
         see(HealthState.HEALTHY, HealthState.HEALTHY);
 
         assertThat(names()).containsExactly("shop", lab.name());
         assertThat(words.answer(fleet.rows().get())).isEqualTo("All deployments are healthy.");
         assertThat(words.rest(fleet.rows().get())).isEmpty();
+    }
+
+    @Test
+    void notAllAreHealthyWhileOneStillConnects() {
+        fleet.fleet().set(() -> List.of(status(shop, HealthState.HEALTHY, List.of())));
+        fleet.refresh();
+
+        assertThat(words.answer(fleet.rows().get())).isEqualTo("Connecting…");
     }
 
     @Test

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.TableView;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.clusterarium.model.topology.NodeId;
@@ -55,6 +57,34 @@ class NodesViewTest {
                 .map(NodesViewTest::middle)
                 .toList());
         assertThat(heights).hasSizeGreaterThan(10).containsOnly(heights.getFirst());
+        FxStage.onFx(stage::close);
+    }
+
+    @Test
+    void noColumnIsBeyondTheEdgeUnlessTheUserAsksForIt() {
+        MomentViewModel moment = new MomentViewModel();
+        moment.deployment()
+                .set(Optional.of(new SampleDeployment(SampleDeployment.START + 1_000_000)
+                        .toldBy(() -> Map.of(SampleDeployment.HOST01_6381, VITALS))));
+        NodesView view = FxStage.onFx(() -> new NodesView(
+                new NodesViewModel(moment, new AnswerTimes(moment)),
+                new SelectionViewModel(),
+                Messages.of(NodesView.class, "Nodes", Locale.ENGLISH)));
+        Stage stage = FxStage.show(view, Theme.DARK, 600, 300);
+        look(view);
+        TableView<?> table = FxStage.onFx(() -> (TableView<?>) view.lookup("#nodes-table"));
+        Supplier<List<String>> shown = () -> FxStage.onFx(() -> table.getVisibleLeafColumns().stream()
+                .map(column -> column.getText())
+                .toList());
+        assertThat(shown.get()).contains("Node", "Role", "Memory").doesNotContain("Fragmentation");
+
+        FxStage.onFx(() -> table.getColumns().getLast().setVisible(true));
+        look(view);
+        assertThat(shown.get()).contains("Node", "Fragmentation");
+        assertThat(FxStage.onFx(() -> table.getVisibleLeafColumns().stream()
+                        .mapToDouble(column -> column.getWidth())
+                        .sum()))
+                .isBetween(550.0, 600.0);
         FxStage.onFx(stage::close);
     }
 

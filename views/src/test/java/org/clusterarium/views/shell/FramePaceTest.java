@@ -49,6 +49,15 @@ class FramePaceTest {
     }
 
     @Test
+    void serversThatStandStillArePaintedOnceASecondAlsoByAGraphicsDevice() {
+        assertThat(pause(pace, 0, Audience.OPERATOR)).isEqualTo(25);
+        assertThat(pause(pace, 6_000 * MILLI, Audience.OPERATOR)).isEqualTo(1_000);
+        FramePace device = new FramePace(true);
+        assertThat(pause(device, 0, Audience.OPERATOR)).isZero();
+        assertThat(pause(device, 6_000 * MILLI, Audience.OPERATOR)).isEqualTo(1_000);
+    }
+
+    @Test
     void aClassWatchesWithoutTouchingAnything() {
         assertThat(pause(pace, 2 * MINUTE, Audience.CLASS)).isEqualTo(25);
     }

@@ -1,6 +1,7 @@
 package org.clusterarium.app.session.survey;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,9 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     private final BiFunction<NodeId, NodeAddress, NodeAddress> reachable;
     private final LongSupplier nowMicros;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
-    private volatile SlotBoard board = new SlotBoard(Measure.SLOTS);
+    /** Empty until a view asks: a board takes almost a megabyte. */
+    private volatile Optional<SlotBoard> board = Optional.empty();
+
     private volatile long glancedMicros;
     private volatile boolean closed;
     private boolean walking;
@@ -62,15 +65,15 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     @Override
     public synchronized SlotReadings look(Measure measure) {
         glancedMicros = nowMicros.getAsLong();
-        if (board.measure() != measure) {
-            board = new SlotBoard(measure);
+        if (board.filter(known -> known.measure() == measure).isEmpty()) {
+            board = Optional.of(new SlotBoard(measure));
             wakeUps.offer(true);
         }
         if (!walking && !closed && measure != Measure.SLOTS) {
             walking = true;
             Thread.ofVirtual().name("slot-gauge").start(this::walk);
         }
-        return board.readings();
+        return board.orElseThrow().readings();
     }
 
     @Override
@@ -82,7 +85,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     private void walk() {
         while (goesOn()) {
             try {
-                round(board);
+                board.ifPresent(this::round);
             } catch (RuntimeException e) {
                 LOG.warn("Slots could not be measured; the next round follows", e);
             }
@@ -107,6 +110,6 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
         List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
         int perSecond = Math.min(AT_MOST, PER_MASTER * Math.max(1, owners.size()));
         new SlotRound(wanted, watcher, QuestionPace.of(perSecond, AT_ONCE), nowMicros)
-                .walk(owners, () -> isWatched() && board == wanted);
+                .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
     }
 }

@@ -32,9 +32,10 @@ import org.clusterarium.model.watch.SlotGauge;
 
 /** A cluster that is being watched: a gateway to its nodes, a poller, and the timeline that grows from them. */
 public final class ClusterSession implements Deployment, AutoCloseable {
-    /** Of a deployment that no view shows: some twenty minutes of calm, or the last minute of a failover. The history has the rest. */
+    /** Of a deployment that no view shows: the last minute of a failover, and no more than five minutes. The history has the rest. */
     private static final int HIDDEN_SNAPSHOTS = 240;
 
+    private static final long HIDDEN_MICROS = 300_000_000;
     private static final int HIDDEN_MESSAGES = 1_000;
 
     private final Identity identity;
@@ -241,7 +242,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private void publish(DeploymentSnapshot polled) {
         if (isHidden.getAsBoolean()) {
             links.forget();
-            timeline.shrink(HIDDEN_SNAPSHOTS, HIDDEN_MESSAGES);
+            int recent = timeline.snapshots(polled.timeMicros() - HIDDEN_MICROS, Long.MAX_VALUE)
+                    .size();
+            timeline.shrink(Math.clamp(recent, 1, HIDDEN_SNAPSHOTS), HIDDEN_MESSAGES);
         } else {
             links.consider(polled);
         }

@@ -109,7 +109,7 @@ public final class ConnectViewModel {
         openFilled(settings, settings.name(), this::connect);
     }
 
-    /** Opens the dialog to change what is saved. If the user changes the name, the old one is forgotten. */
+    /** Opens the dialog to change what is saved. The connection keeps its history under a new name. */
     public void edit(ConnectionSettings settings) {
         openFilled(settings, settings.name(), () -> edited = settings.name());
     }
@@ -160,17 +160,20 @@ public final class ConnectViewModel {
                 lines.set(List.of(new Line(false, texts.get("create.notEmpty"))));
             } else if (report.usable()) {
                 ConnectionSettings settings = settings();
-                connections.open(settings, secrets(), save.get());
-                if (!edited.isEmpty() && !edited.equals(settings.name())) {
-                    connections.close(edited);
-                    connections.forget(edited);
+                if (isRenamed(settings.name())) {
+                    connections.rename(edited, settings.name());
                 }
+                connections.open(settings, secrets(), save.get());
                 cancel();
                 if (creates) {
                     onCreate.accept(settings.name());
                 }
             }
         });
+    }
+
+    private boolean isRenamed(String title) {
+        return !edited.isEmpty() && !edited.equals(title);
     }
 
     private void attempt(Consumer<ConnectReport> then) {
@@ -232,6 +235,10 @@ public final class ConnectViewModel {
         String title = name.get().isBlank()
                 ? parsed.seeds().get(0).hostAndPort()
                 : name.get().strip();
+        if (isRenamed(title)
+                && connections.saved().stream().anyMatch(other -> other.name().equals(title))) {
+            throw new IllegalArgumentException(texts.get("problem.name", title));
+        }
         return new ConnectionSettings(
                         title,
                         label.get(),

@@ -46,6 +46,21 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void aConnectionIsRenamedButNeverOverAnother() {
+        desk.opened.addAll(
+                List.of(ConnectionSettings.to("shop", List.of(SEED)), ConnectionSettings.to("bank", List.of(SEED))));
+        dialog.edit(desk.opened.getFirst());
+        dialog.name().set("bank");
+        dialog.connect();
+        assertThat(dialog.lines().get().getFirst().text()).startsWith("Another connection is called bank.");
+
+        dialog.name().set("store");
+        dialog.connect();
+        assertThat(desk.renamed).containsExactly("shop to store");
+        assertThat(desk.opened).extracting(ConnectionSettings::name).containsExactly("bank", "store");
+    }
+
+    @Test
     void aTrialProposesTheAddressMapWhichIsUsedWithItsNodeIds() {
         dialog.openNew();
         dialog.seeds().set("localhost:6380");
@@ -149,11 +164,12 @@ class ConnectViewModelTest {
     static final class Desk implements Connections {
         private final List<ConnectionSettings> opened = new ArrayList<>();
         private final List<String> passwords = new ArrayList<>();
+        private final List<String> renamed = new ArrayList<>();
         private ConnectReport answer = report(Optional.empty());
 
         @Override
         public List<ConnectionSettings> saved() {
-            return List.of();
+            return List.copyOf(opened);
         }
 
         @Override
@@ -183,6 +199,12 @@ class ConnectViewModelTest {
         @Override
         public void close(String name) {
             opened.removeIf(settings -> settings.name().equals(name));
+        }
+
+        @Override
+        public void rename(String name, String newName) {
+            close(name);
+            renamed.add(name + " to " + newName);
         }
 
         @Override

@@ -1,0 +1,25 @@
+package org.clusterarium.views.fleet;
+
+import java.util.Comparator;
+import java.util.List;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+
+/**
+ * An incident of one of the deployments.
+ *
+ * @param deployment its name
+ */
+record FleetIncident(String deployment, Incident incident) {
+    /** Those of the last 24 hours, the newest first. */
+    static List<FleetIncident> ofLastDay(List<FleetRow> rows) {
+        return rows.stream()
+                .flatMap(row -> row.status().stream())
+                .flatMap(status -> status.knownIncidents().stream()
+                        .filter(one -> one.endMicros().orElse(Long.MAX_VALUE)
+                                >= status.snapshot().timeMicros() - Period.DAY)
+                        .map(one -> new FleetIncident(status.name(), one)))
+                .sorted(Comparator.comparingLong(one -> -one.incident().startMicros()))
+                .toList();
+    }
+}
