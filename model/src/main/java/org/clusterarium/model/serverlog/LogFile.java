@@ -23,6 +23,7 @@ public final class LogFile {
     private static final int MOST_NODES = 10_000;
 
     private final String name;
+    private final String unrotated;
     private final ZoneId zone;
     private final LogLineReader reader = new LogLineReader();
     private final Map<Source, Process> processes = new LinkedHashMap<>();
@@ -61,6 +62,7 @@ public final class LogFile {
     /** @param zone of the servers that do not write theirs */
     public LogFile(String name, ZoneId zone) {
         this.name = name;
+        this.unrotated = ROTATED.matcher(name).replaceFirst("");
         this.zone = zone;
     }
 
@@ -80,7 +82,7 @@ public final class LogFile {
         if (line.role() == 'C' && remark.isEmpty()) {
             return;
         }
-        Source source = new Source(ROTATED.matcher(name).replaceFirst(""), line.place(), line.process());
+        Source source = new Source(unrotated, line.place(), line.process());
         Process process = processes.computeIfAbsent(source, Process::new);
         long micros = line.isUniversal() ? line.micros() : universal(line.micros());
         process.add(line, micros);

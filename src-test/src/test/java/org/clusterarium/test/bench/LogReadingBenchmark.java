@@ -65,7 +65,7 @@ class LogReadingBenchmark {
             Await.until("the replica is in sync", 60, () -> heir.log().contains("Finished with success"));
             List<String> starts = new ArrayList<>();
             for (int i = 0; i < cluster.size(); i++) {
-                cluster.server(i).ask("CONFIG", "SET", "cluster-node-timeout", "15000");
+                cluster.server(i).ask("CONFIG", "SET", "cluster-node-timeout", "6000");
                 starts.add(cluster.server(i).log());
             }
             cluster.server(1).kill();
