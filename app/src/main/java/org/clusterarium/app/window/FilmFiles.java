@@ -6,18 +6,22 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import javafx.scene.image.Image;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** Draws what happened since the last fault as a moving picture: the window shows one moment after the other meanwhile. */
+/** Draws what happened since the last fault as a moving picture, for a slide. */
 final class FilmFiles extends WindowFiles {
     private static final long SECOND = 1_000_000;
     /** Without a fault so much is shown, and of a long story no more. */
@@ -32,10 +36,10 @@ final class FilmFiles extends WindowFiles {
 
     private final Painter painter;
 
-    /** Draws the window. */
+    /** Both calls come from a thread that may wait. */
     interface Painter {
-        /** At a moment of its deployment; called on a thread that may wait. */
-        Image at(long micros);
+        /** What draws the moments of a recording. */
+        LongFunction<Image> of(Deployment recording);
     }
 
     /**
@@ -75,17 +79,17 @@ final class FilmFiles extends WindowFiles {
     private void save() {
         MomentViewModel moment = window.moment();
         moment.timeline().ifPresent(timeline -> {
-            long shown = moment.timeMicros().get();
-            Span span = Span.of(timeline, shown);
-            Runnable back = moment.live().get() ? moment::goLive : () -> moment.seek(shown);
+            Span span = Span.of(timeline, moment.timeMicros().get());
             save(FileKind.FILM, "failover", file -> {
+                // the deployment goes on, and the film must not change with it
+                Deployment recording =
+                        new RecordedDeployment(Recording.of("", timeline, timeline.startMicros(), span.endMicros()));
+                Frames frames = new Frames(span, painter.of(recording));
                 // a file that is there stays until the new one is whole
                 try (TempFolder folder = TempFolder.create()) {
                     Path draft = folder.path().resolve("film.gif");
-                    Gif.write(new Frames(span), span.frames(), FRAME_CENTIS, LAST_CENTIS, draft);
+                    Gif.write(frames, span.frames(), FRAME_CENTIS, LAST_CENTIS, draft);
                     AtomicFile.publish(file, Files.readAllBytes(draft));
-                } finally {
-                    window.onWindowThread(back);
                 }
             });
         });
@@ -94,11 +98,13 @@ final class FilmFiles extends WindowFiles {
     /** Draws frames, and tells how far it is. The user can cancel between two of them. */
     private final class Frames implements IntFunction<BufferedImage> {
         private final Span span;
+        private final LongFunction<Image> pictures;
         private final Notice.Step cancel;
         private volatile boolean isCancelled;
         private int drawn;
 
-        Frames(Span span) {
+        Frames(Span span, LongFunction<Image> pictures) {
+            this.pictures = pictures;
             this.span = span;
             cancel = new Notice.Step(text(FileKind.FILM, "cancel"), () -> isCancelled = true);
         }
@@ -110,7 +116,7 @@ final class FilmFiles extends WindowFiles {
             }
             String progress = text(FileKind.FILM, "drawn", 100 * drawn++ / Gif.requests(span.frames()));
             window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.INFO, progress, Optional.of(cancel))));
-            return FramePng.opaque(painter.at(span.moment(frame)));
+            return FramePng.opaque(pictures.apply(span.moment(frame)));
         }
     }
 }

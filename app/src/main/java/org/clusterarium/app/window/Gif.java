@@ -6,7 +6,6 @@ import java.awt.image.IndexColorModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -18,7 +17,6 @@ import javax.imageio.metadata.IIOInvalidTreeException;
 import javax.imageio.metadata.IIOMetadata;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageOutputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Writes animated GIFs with ImageIO: one palette for all frames, and of each frame only the rectangle that changed. */
 public final class Gif {
@@ -34,7 +32,7 @@ public final class Gif {
     /**
      * Writes a film. Each frame is asked for when it is written, and a few of them once before, for the palette.
      *
-     * @param frames by number from 0, all of one size, without transparency
+     * @param frames by number from 0, all of one size, as {@link FramePng#opaque} makes them
      * @param count of frames, at least 1
      * @param frameCentis how long a frame is shown, hundredths of a second
      * @param lastCentis how long the last one is
@@ -50,14 +48,12 @@ public final class Gif {
         try (ImageOutputStream output = ImageIO.createImageOutputStream(file.toFile())) {
             writer.setOutput(output);
             writer.prepareWriteSequence(null);
-            @Nullable BufferedImage shown = null;
+            GifChanges changes = new GifChanges(palette);
             for (int i = 0; i < count; i++) {
-                BufferedImage frame = indexed(frames.apply(i), palette);
-                Rectangle changed = changed(shown, frame);
+                GifChanges.Change change = changes.next(frames.apply(i));
                 int centis = i == count - 1 ? lastCentis : frameCentis;
-                BufferedImage part = difference(shown, frame, changed);
-                writer.writeToSequence(new IIOImage(part, null, metadata(writer, part, changed, centis)), null);
-                shown = frame;
+                IIOMetadata metadata = metadata(writer, change.pixels(), change.place(), centis);
+                writer.writeToSequence(new IIOImage(change.pixels(), null, metadata), null);
             }
             writer.endWriteSequence();
         } finally {
@@ -68,59 +64,6 @@ public final class Gif {
     /** How often {@link #write} asks for a frame. */
     static int requests(int count) {
         return count + Math.min(SAMPLES, count);
-    }
-
-    private static BufferedImage indexed(BufferedImage frame, IndexColorModel palette) {
-        BufferedImage indexed =
-                new BufferedImage(frame.getWidth(), frame.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, palette);
-        byte[] pixels = new byte[frame.getWidth()];
-        int[] colours = new int[frame.getWidth()];
-        for (int y = 0; y < frame.getHeight(); y++) {
-            frame.getRGB(0, y, frame.getWidth(), 1, colours, 0, frame.getWidth());
-            for (int x = 0; x < pixels.length; x++) {
-                pixels[x] = ((byte[]) palette.getDataElements(colours[x], null))[0];
-            }
-            indexed.getRaster().setDataElements(0, y, frame.getWidth(), 1, pixels);
-        }
-        return indexed;
-    }
-
-    /** The smallest rectangle that holds every difference; one pixel if there is none. */
-    private static Rectangle changed(@Nullable BufferedImage before, BufferedImage after) {
-        Rectangle whole = new Rectangle(after.getWidth(), after.getHeight());
-        if (before == null) {
-            return whole;
-        }
-        Rectangle changed = new Rectangle(-1, -1);
-        int[] was = new int[whole.width];
-        int[] is = new int[whole.width];
-        for (int y = 0; y < whole.height; y++) {
-            before.getRGB(0, y, whole.width, 1, was, 0, whole.width);
-            after.getRGB(0, y, whole.width, 1, is, 0, whole.width);
-            int first = Arrays.mismatch(was, is);
-            if (first >= 0) {
-                int last = whole.width - 1;
-                while (was[last] == is[last]) {
-                    last--;
-                }
-                changed = changed.union(new Rectangle(first, y, last - first + 1, 1));
-            }
-        }
-        return changed.isEmpty() ? new Rectangle(1, 1) : changed;
-    }
-
-    /** What changed, and nothing where nothing did: long runs of the same are what LZW packs best. */
-    private static BufferedImage difference(@Nullable BufferedImage before, BufferedImage after, Rectangle place) {
-        BufferedImage part = new BufferedImage(
-                place.width, place.height, BufferedImage.TYPE_BYTE_INDEXED, (IndexColorModel) after.getColorModel());
-        for (int y = 0; y < place.height; y++) {
-            for (int x = 0; x < place.width; x++) {
-                int is = after.getRaster().getSample(place.x + x, place.y + y, 0);
-                boolean same = before != null && before.getRaster().getSample(place.x + x, place.y + y, 0) == is;
-                part.getRaster().setSample(x, y, 0, same ? GifPalette.TRANSPARENT : is);
-            }
-        }
-        return part;
     }
 
     private static IIOMetadata metadata(ImageWriter writer, BufferedImage part, Rectangle place, int centis)

@@ -51,9 +51,15 @@ final class GifPalette {
     private List<Integer> byUse() {
         Map<Integer, Use> uses = new TreeMap<>();
         for (BufferedImage frame : frames) {
-            int[] pixels = frame.getRGB(0, 0, frame.getWidth(), frame.getHeight(), null, 0, frame.getWidth());
-            for (int pixel : pixels) {
-                uses.computeIfAbsent(pixel & COARSE, coarse -> new Use(pixel & 0xFFFFFF)).pixels++;
+            int[] pixels = FramePng.pixels(frame);
+            int start = 0;
+            // most pixels are like their neighbours
+            for (int end = 1; end <= pixels.length; end++) {
+                int pixel = pixels[start];
+                if (end == pixels.length || pixels[end] != pixel) {
+                    uses.computeIfAbsent(pixel & COARSE, coarse -> new Use(pixel & 0xFFFFFF)).pixels += end - start;
+                    start = end;
+                }
             }
         }
         return uses.values().stream()

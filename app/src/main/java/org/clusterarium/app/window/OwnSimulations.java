@@ -50,6 +50,9 @@ final class OwnSimulations implements Simulations {
     /** With a viewer, more writes than one in a millisecond show nothing more, and cost time. */
     private static final int MOST_WATCHED_WRITES = 1_000;
 
+    /** A cluster with more masters can take longer than a second to form. */
+    private static final int MOST_AT_ONCE = 5;
+
     private static final long SURVEY_SECONDS = 10;
     private static final long BETWEEN_NEWS_NANOS = 100_000_000;
 
@@ -69,7 +72,9 @@ final class OwnSimulations implements Simulations {
      * @throws RuntimeException with the reason if it cannot be simulated
      */
     Deployment start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
-        return start(name, scenario, origin, 1, running::show);
+        boolean takesLong = origin.isPresent() || scenario.stage().masters() > MOST_AT_ONCE;
+        return start(
+                name, scenario, origin, 1, takesLong ? running.prepare(name.apply(running.texts())) : running::show);
     }
 
     /**

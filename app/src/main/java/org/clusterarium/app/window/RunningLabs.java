@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -32,6 +33,15 @@ final class RunningLabs implements AutoCloseable {
      * @return takes it when it is there, with what ends it
      */
     BiConsumer<Deployment, Runnable> prepare(Deployment from, String name) {
+        return prepare(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
+    }
+
+    /** The same for a new simulation, which is shown in any case. */
+    BiConsumer<Deployment, Runnable> prepare(String name) {
+        return prepare(name, () -> true);
+    }
+
+    private BiConsumer<Deployment, Runnable> prepare(String name, BooleanSupplier isAwaited) {
         AtomicBoolean isCancelled = new AtomicBoolean();
         Notice news = news("fork.preparing", name, "fork.cancel", () -> isCancelled.set(true));
         window.onWindowThread(() -> window.tell(news));
@@ -39,16 +49,16 @@ final class RunningLabs implements AutoCloseable {
             if (isCancelled.get()) {
                 end.run();
             } else {
-                add(lab, end, () -> offer(from, lab, news));
+                add(lab, end, () -> offer(isAwaited, lab, news));
             }
         };
     }
 
-    private void offer(Deployment from, Deployment lab, Notice preparing) {
+    private void offer(BooleanSupplier isAwaited, Deployment lab, Notice preparing) {
         if (window.notice().get().equals(Optional.of(preparing))) {
             window.dismissNotice();
         }
-        if (window.moment().deployment().get().equals(Optional.of(from))) {
+        if (isAwaited.getAsBoolean()) {
             window.watch(lab);
         } else {
             window.deployments().add(lab);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -13,12 +12,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
-import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Alert;
 import javafx.scene.control.ButtonBar;
@@ -30,6 +29,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.util.Duration;
 import javafx.util.Subscription;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.shell.Slide;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -193,18 +194,11 @@ final class WindowHost {
         });
     }
 
-    /** The same at a moment of its deployment, which it goes on showing. */
-    WritableImage pictureAt(long micros) {
-        return onWindowThread(() -> {
-            window().moment().seek(micros);
-            view.renderFrame(0);
-            // it tells how far the film is, which is no part of the film
-            Set<Node> notices = view.lookupAll("#notice");
-            notices.forEach(notice -> notice.setOpacity(0));
-            WritableImage picture = stage.getScene().snapshot(null);
-            notices.forEach(notice -> notice.setOpacity(1));
-            return picture;
-        });
+    /** Draws a recording as slides, in the theme and language of the window. */
+    LongFunction<Image> slides(Deployment recording) {
+        Slide slide = onWindowThread(() ->
+                new Slide(recording, window().theme().get(), window().language().get()));
+        return micros -> onWindowThread(() -> slide.at(micros));
     }
 
     /** Runs a task on the window's thread and waits for its result. */

@@ -156,7 +156,7 @@ final class WindowJob {
                 new TableFiles(window, dialogs),
                 new KeyFiles(window, dialogs),
                 new PictureFiles(window, dialogs, host::picture),
-                new FilmFiles(window, dialogs, host::pictureAt));
+                new FilmFiles(window, dialogs, host::slides));
         window.onWindowThread(() -> files.forEach(WindowFiles::install));
         return openers;
     }

@@ -75,7 +75,7 @@ class FilmFilesTest {
         new FilmFiles(
                         window,
                         dialogs,
-                        micros -> CompletableFuture.supplyAsync(() -> picture(micros, drawn), tasks::add)
+                        recording -> micros -> CompletableFuture.supplyAsync(() -> picture(micros, drawn), tasks::add)
                                 .join())
                 .install();
 
@@ -92,7 +92,7 @@ class FilmFilesTest {
     void whatHappenedSinceTheLastFaultBecomesAFilm() throws Exception {
         watchAKill();
         List<Long> drawn = new ArrayList<>();
-        new FilmFiles(window, dialogs, micros -> picture(micros, drawn)).install();
+        new FilmFiles(window, dialogs, recording -> micros -> picture(micros, drawn)).install();
 
         window.files(FileAction.SAVE_FILM).get().orElseThrow().run();
         Path film = folder.resolve("failover.gif");

@@ -163,7 +163,8 @@ abstract class LessonClaims {
     void sentinelsReplaceTheirMaster() {
         List<Result> results = give("sentinels-vote");
 
-        assertThat(results.getFirst().outageMicros()).isBetween(1_000_000L, 20_000_000L);
+        // each split vote costs twice the failover-timeout of 10 s, as the lesson says
+        assertThat(results.getFirst().outageMicros()).isBetween(1_000_000L, 60_000_000L);
         assertThat(masters(1)).hasSize(1).doesNotContain(1);
     }
 

@@ -122,14 +122,14 @@ final class RealLab implements Lab, AutoCloseable {
 
     private void formGroups(SentinelFiles files) throws IOException {
         for (Candidate node : addresses.nodes()) {
-            RealProcess server = start(node, program.server(), files.server(node.address(), ""));
+            RealProcess server = start(node, files.server(node.address(), ""));
             server.identified(new NodeId("%040x".formatted(servers.size())));
             servers.add(server);
         }
         // a Sentinel asks a master for its replicas every ten seconds only
         await(seeds().getFirst(), "connected_slaves:" + options.replicas(), "info", "replication");
         for (Candidate node : addresses.sentinels()) {
-            start(node, program.sentinel(), files.sentinel(node.address(), ""));
+            start(node, files.sentinel(node.address(), ""), "--sentinel");
         }
         for (NodeAddress sentinel : sentinels()) {
             Eventually.isTrue("the Sentinels know all", () -> files.isComplete(ask(sentinel, "info", "sentinel")));
@@ -171,13 +171,13 @@ final class RealLab implements Lab, AutoCloseable {
             settings += "port %d\ncluster-announce-port %d\ncluster-announce-bus-port %d\n"
                     .formatted(address.port() + RealNetwork.BEHIND, address.port(), address.busPort());
         }
-        RealProcess server = start(node, program.server(), settings);
+        RealProcess server = start(node, settings);
         server.identified(new NodeId(ask(address, "cluster", "myid")));
         servers.add(server);
         return address;
     }
 
-    private RealProcess start(Candidate node, String executable, String settings) throws IOException {
+    private RealProcess start(Candidate node, String settings, String... arguments) throws IOException {
         String name = node.host() + "-" + node.address().port();
         Path data = folder.resolve(node.host()).resolve(name);
         Optional<SmallDisk> disk = Optional.ofNullable(disks.get(node.host()));
@@ -185,7 +185,8 @@ final class RealLab implements Lab, AutoCloseable {
                 Files.createDirectories(disk.map(own -> own.fromOutside(data)).orElse(data));
         Path file = Files.writeString(folder.resolve(name + ".conf"), settings + "dir " + data + "\n");
         List<String> command = new ArrayList<>(disk.map(SmallDisk::prefix).orElse(List.of()));
-        command.addAll(List.of(executable, file.toString()));
+        command.addAll(List.of(program.server(), file.toString()));
+        command.addAll(List.of(arguments));
         RealProcess process =
                 new RealProcess(host(node.host()), node.address(), command, seen, folder.resolve(name + ".log"));
         all.add(process);
@@ -279,6 +280,8 @@ final class RealLab implements Lab, AutoCloseable {
     private void signal(Fault.OfProcesses fault) throws IOException {
         List<RealProcess> targets = new ProcessFaults<>(hosts(), all).targets(fault);
         if (fault instanceof Fault.KillHost killed) {
+            network.ifPresent(
+                    lines -> lines.awaitWritesUnderWay(host(killed.host()).address()));
             // both at once: while a process ends, its delayed data would still arrive
             targets.forEach(RealProcess::strike);
             network.ifPresent(lines -> lines.dropFrom(host(killed.host()).address()));

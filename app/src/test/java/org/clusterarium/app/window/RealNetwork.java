@@ -5,13 +5,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.app.support.Eventually;
 
 /**
  * Cuts and delays the traffic between real servers, which needs no rights this way: they announce ports of relays, and listen behind them. Clients are not
@@ -22,15 +25,19 @@ final class RealNetwork implements AutoCloseable {
     static final int BEHIND = 100;
 
     private static final long LOOK_NANOS = 5_000_000;
+    /** The client writes every 25 ms. */
+    private static final int BATCHES_IN_A_DELAY = 3;
 
     private final Set<String> hosts;
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final Set<Socket> senders = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger heldWrites = new AtomicInteger();
     private volatile List<String> cutOff = List.of();
     private volatile long delayNanos;
+    private volatile String held = "";
 
     /** @param bytes none at the end of the stream */
-    private record Packet(byte[] bytes, long dueNanos) {}
+    private record Packet(byte[] bytes, long dueNanos, boolean isHeld) {}
 
     /** @param hosts their addresses */
     RealNetwork(Set<String> hosts) {
@@ -46,9 +53,22 @@ final class RealNetwork implements AutoCloseable {
         delayNanos = micros * 1_000;
     }
 
+    /**
+     * Returns when writes of the host are on their way to a replica, where they stay. On a calm machine a delayed line always has some. On a busy one the
+     * client can stand still for longer than the delay.
+     */
+    void awaitWritesUnderWay(String host) {
+        if (delayNanos > 0) {
+            held = host;
+            Eventually.isTrue("writes are on their way", () -> heldWrites.get() >= BATCHES_IN_A_DELAY);
+        }
+    }
+
     /** What a host has not sent yet is lost with its power. */
     void dropFrom(String host) {
         senders.stream().filter(socket -> ip(socket).equals(host)).forEach(this::close);
+        held = "";
+        heldWrites.set(0);
     }
 
     void relay(String host, int port) throws IOException {
@@ -85,14 +105,21 @@ final class RealNetwork implements AutoCloseable {
             byte[] buffer = new byte[1 << 14];
             for (int count = 1; count > 0; ) {
                 count = read(from, buffer);
+                boolean isHeld = isBetweenHosts
+                        && ip(from).equals(held)
+                        && new String(buffer, 0, count, StandardCharsets.ISO_8859_1).contains("probe:");
+                if (isHeld) {
+                    heldWrites.incrementAndGet();
+                }
                 line.add(new Packet(
-                        Arrays.copyOf(buffer, count), System.nanoTime() + (isBetweenHosts ? delayNanos : 0)));
+                        Arrays.copyOf(buffer, count), System.nanoTime() + (isBetweenHosts ? delayNanos : 0), isHeld));
             }
         });
         Thread.startVirtualThread(() -> {
             try {
                 for (Packet packet = line.take(); !from.isClosed(); packet = line.take()) {
                     while (System.nanoTime() - packet.dueNanos() < 0
+                            || packet.isHeld() && !from.isClosed()
                             || isBetweenHosts && cutOff.contains(ip(from)) != cutOff.contains(ip(to))) {
                         LockSupport.parkNanos(LOOK_NANOS);
                     }

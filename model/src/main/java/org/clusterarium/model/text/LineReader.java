@@ -100,7 +100,7 @@ public final class LineReader {
         return word;
     }
 
-    private boolean hasWord() {
+    boolean hasWord() {
         return next <= line.length();
     }
 

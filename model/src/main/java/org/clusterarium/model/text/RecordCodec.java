@@ -21,6 +21,11 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Exact {}
 
+    /** Marks an {@code Optional} at the end of a line that earlier files do not have: there it is empty. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Added {}
+
     public RecordCodec(Class<T> type) {
         this.type = type;
         form = type.isSealed() ? new KindForm(type) : new RecordForm(type, false);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.util.Optional;
 
 /** A record: the words of all its components in order, then their lines. */
 final class RecordForm extends Form {
@@ -85,7 +86,8 @@ final class RecordForm extends Form {
     Object read(LineReader in) {
         Object[] values = new Object[forms.length];
         for (int i = 0; i < forms.length; i++) {
-            values[i] = forms[i].read(in);
+            boolean isLeftOut = !in.hasWord() && components[i].isAnnotationPresent(RecordCodec.Added.class);
+            values[i] = isLeftOut ? Optional.empty() : forms[i].read(in);
         }
         return hasLines ? values : make(values, in);
     }

@@ -78,7 +78,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return first;
     }
 
-    private static OptionalLong lastFault(List<TraceEvent> events) {
+    /** When the last blow among the events began; repairs do not count. */
+    public static OptionalLong lastFault(List<TraceEvent> events) {
         OptionalLong start = OptionalLong.empty();
         for (int i = events.size() - 1; i >= 0; i--) {
             TraceEvent event = events.get(i);

@@ -190,7 +190,8 @@ public final class RecordedTimeline implements Timeline {
                 receivedMicros,
                 lost,
                 sent.sizeBytes(),
-                sent.evidence());
+                sent.evidence(),
+                sent.content());
     }
 
     /** Counts messages per second of sending and type, for a bounded number of seconds. Not thread-safe. */

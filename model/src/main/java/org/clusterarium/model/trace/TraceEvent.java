@@ -1,8 +1,10 @@
 package org.clusterarium.model.trace;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.NodeId;
@@ -21,6 +23,7 @@ public sealed interface TraceEvent {
      * @param receivedMicros empty while in flight or for ever if it was lost
      * @param lost known to have died on the way (a fault, a killed receiver)
      * @param sizeBytes length of the whole message
+     * @param content empty if the message was not read
      */
     @WireName("Bus")
     record BusTraffic(
@@ -31,8 +34,22 @@ public sealed interface TraceEvent {
             OptionalLong receivedMicros,
             boolean lost,
             int sizeBytes,
-            Evidence evidence)
-            implements TraceEvent {}
+            Evidence evidence,
+            @RecordCodec.Added Optional<BusContent> content)
+            implements TraceEvent {
+        /** Of a message that was not read. */
+        public BusTraffic(
+                long timeMicros,
+                BusMessageType type,
+                NodeId from,
+                NodeId to,
+                OptionalLong receivedMicros,
+                boolean lost,
+                int sizeBytes,
+                Evidence evidence) {
+            this(timeMicros, type, from, to, receivedMicros, lost, sizeBytes, evidence, Optional.empty());
+        }
+    }
 
     /** How we know of a message: measured on a tap, or concluded from polling. */
     enum Evidence {

@@ -34,6 +34,17 @@ class RecordingCodecTest {
     }
 
     @Test
+    void messagesOfEarlierRecordingsHaveNoContent() throws IOException {
+        String node = Sample.M1.value();
+        String text = HEAD + "snapshots 0;events 0;traffic 1; 5 PING " + node + " 0 7 0 2256 EXACT;";
+
+        assertThat(read(text.replace(';', '\n')).traffic()).singleElement().satisfies(message -> {
+            assertThat(message.sizeBytes()).isEqualTo(2_256);
+            assertThat(message.content()).isEmpty();
+        });
+    }
+
+    @Test
     void everyKindOfEventIsAmongThoseWritten() {
         assertThat(LongStream.range(0, 60)
                         .mapToObj(Recordings::of)

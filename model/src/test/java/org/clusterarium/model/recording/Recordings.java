@@ -30,6 +30,7 @@ import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.BusContent;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Recordings full of odd values, by seed. */
@@ -196,7 +197,18 @@ final class Recordings {
                 optional(),
                 random.nextBoolean(),
                 random.nextInt(100_000),
-                TraceEvent.Evidence.values()[random.nextInt(2)]);
+                TraceEvent.Evidence.values()[random.nextInt(2)],
+                Optional.of(new BusContent(
+                                random.nextInt(9),
+                                random.nextInt(9),
+                                random.nextInt(16_385),
+                                Optional.of(node()),
+                                random.nextInt(99),
+                                4,
+                                List.of(node(), node()),
+                                List.of(),
+                                List.of(node())))
+                        .filter(any -> random.nextBoolean()));
     }
 
     private SlotSet slots() {

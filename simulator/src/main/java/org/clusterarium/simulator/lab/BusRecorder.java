@@ -71,7 +71,8 @@ final class BusRecorder {
                 arrived == null ? OptionalLong.empty() : OptionalLong.of(Math.max(arrived, unixMicros)),
                 false,
                 BusCodec.encodedLength(message),
-                Evidence.EXACT);
+                Evidence.EXACT,
+                BusContents.of(message));
         timeline.append(traffic);
         if (arrived == null) {
             flow.inFlight.add(traffic);

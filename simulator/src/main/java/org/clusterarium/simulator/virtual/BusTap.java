@@ -22,6 +22,7 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
+import org.clusterarium.simulator.lab.BusContents;
 
 /** Writes what a simulation does into a timeline: messages with both their ends, processes, and what the nodes tell of themselves. */
 final class BusTap implements SimulationObserver {
@@ -111,7 +112,8 @@ final class BusTap implements SimulationObserver {
                 OptionalLong.empty(),
                 lost,
                 BusCodec.encodedLength(message),
-                TraceEvent.Evidence.EXACT);
+                TraceEvent.Evidence.EXACT,
+                BusContents.of(message));
         timeline.append(traffic);
         if (!lost) {
             inFlight.computeIfAbsent(message, unseen -> new ArrayList<>()).add(traffic);

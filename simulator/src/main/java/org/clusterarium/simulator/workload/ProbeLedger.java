@@ -1,6 +1,7 @@
 package org.clusterarium.simulator.workload;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class ProbeLedger {
     private long acknowledged;
     private long refused;
     private long lost;
+    private long outagesBegun;
     private boolean checked;
 
     /**
@@ -94,6 +96,7 @@ public final class ProbeLedger {
         OpenOutage outage = new OpenOutage(SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> open[out] = outage);
         outages.add(outage);
+        outagesBegun++;
         checked = false;
         if (outages.size() > MAX_OUTAGES) {
             outages.removeFirst();
@@ -115,6 +118,31 @@ public final class ProbeLedger {
     /** Every slot was checked: the number of lost writes is known until the next outage begins. */
     public synchronized void checkFinished() {
         checked = true;
+    }
+
+    /** The largest number of the slot that was acknowledged and is not known to be lost; 0 if there is none. */
+    synchronized long newest(int slot) {
+        return Arrays.stream(recent, slot * REMEMBERED, (slot + 1) * REMEMBERED)
+                .max()
+                .orElse(0);
+    }
+
+    /** As {@link #found}, unless a write was acknowledged since the question: that write has told what it replaced. */
+    synchronized void foundAfter(int slot, long newestWhenAsked, long number) {
+        if (newest(slot) == newestWhenAsked) {
+            found(slot, number);
+        }
+    }
+
+    synchronized long outagesBegun() {
+        return outagesBegun;
+    }
+
+    /** As {@link #checkFinished}; false, and without effect, if an outage began during the check. */
+    synchronized boolean checkFinishedAfter(long outagesWhenBegun) {
+        boolean isValid = outagesBegun == outagesWhenBegun;
+        checked |= isValid;
+        return isValid;
     }
 
     public synchronized ProbeReport report() {

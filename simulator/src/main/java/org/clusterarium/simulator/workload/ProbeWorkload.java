@@ -57,7 +57,6 @@ public final class ProbeWorkload implements AutoCloseable {
     /** A server of a young cluster may have named only some masters. */
     private boolean hasMissedSlots;
 
-    private volatile boolean paused;
     private volatile boolean resting;
     private Future<?> next = CompletableFuture.completedFuture(null);
 
@@ -132,26 +131,27 @@ public final class ProbeWorkload implements AutoCloseable {
     }
 
     /**
-     * Reads every slot's key back and counts the acknowledged writes that are gone; then {@link ProbeReport#lost()} is known. Call it when
-     * the cluster is whole again. Writing pauses meanwhile.
+     * Reads every written key back and counts the acknowledged writes that are gone; then {@link ProbeReport#lost()} is known. Call it when
+     * the cluster is whole again. Writing goes on, or a fault during the check would seem to cost nothing.
      *
      * @return the report afterwards; fails if some slot could not be read, for then nothing is known yet
      */
     public CompletionStage<ProbeReport> verify() {
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
         Thread.ofVirtual().name("probe-verify").start(() -> {
-            paused = true;
             try {
-                if (awaitQuiet() && readAll()) {
-                    ledger.checkFinished();
-                    done.complete(ledger.report());
-                } else {
-                    done.completeExceptionally(new IllegalStateException("Some slots could not be read"));
-                }
+                boolean isRead;
+                do {
+                    long outages = ledger.outagesBegun();
+                    isRead = readAll();
+                    // an outage meanwhile may have lost what was read before it
+                    if (isRead && ledger.checkFinishedAfter(outages)) {
+                        done.complete(ledger.report());
+                    }
+                } while (isRead && !done.isDone());
+                done.completeExceptionally(new IllegalStateException("Some slots could not be read"));
             } catch (RuntimeException | InterruptedException failure) {
                 done.completeExceptionally(failure);
-            } finally {
-                paused = false;
             }
         });
         return done;
@@ -173,9 +173,7 @@ public final class ProbeWorkload implements AutoCloseable {
             sent = due - batch;
             for (int i = 0; i < batch; i++) {
                 sent++;
-                if (!paused) {
-                    write(ProbeKeys.slotOf(sent), firstNumber + sent);
-                }
+                write(ProbeKeys.slotOf(sent), firstNumber + sent);
             }
         } catch (RuntimeException unexpected) {
             // the write that failed is missing in the report, nothing else
@@ -238,23 +236,19 @@ public final class ProbeWorkload implements AutoCloseable {
         client.learn();
     }
 
-    private boolean awaitQuiet() throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(4 * options.commandTimeoutMillis());
-        while (inFlight.get() > 0 && System.nanoTime() < deadline) {
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-        return inFlight.get() == 0;
-    }
-
     private boolean readAll() throws InterruptedException {
         Semaphore permits = new Semaphore(MAX_CHECKS_IN_FLIGHT);
         AtomicInteger unread = new AtomicInteger();
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
+            long newest = ledger.newest(slot);
+            if (newest == 0) {
+                continue;
+            }
             permits.acquire();
             int asked = slot;
             client.ask(slot, commands -> commands.get(ProbeKeys.key(asked)), (node, value, failure) -> {
                 if (failure == null) {
-                    ledger.found(asked, number(value));
+                    ledger.foundAfter(asked, newest, number(value));
                 } else {
                     unread.incrementAndGet();
                 }

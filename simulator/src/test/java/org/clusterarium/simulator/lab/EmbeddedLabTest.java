@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +58,16 @@ class EmbeddedLabTest {
                     "the end of all outages",
                     () -> probe.report().outages().stream()
                             .allMatch(outage -> outage.toMicros().isPresent()));
-            ProbeReport report = probe.verify().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            // as in the window, a check is repeated if a read times out
+            AtomicReference<ProbeReport> checked = new AtomicReference<>();
+            await(
+                    "a complete check",
+                    () -> probe.verify()
+                            .thenAccept(checked::set)
+                            .handle((done, failure) -> failure == null)
+                            .toCompletableFuture()
+                            .join());
+            ProbeReport report = checked.get();
             assertThat(report.lost()).isPresent();
             assertThat(report.outages().getFirst().slots().size()).isGreaterThan(5_000);
             assertTimeline(lab);

@@ -14,9 +14,11 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.BusContent;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,37 @@ class VirtualLabTest {
         lab.runFor(2 * SECOND);
         assertThat(checked).isCompleted();
         assertThat(lab.latest().probe().lost()).isNotEqualTo(OptionalLong.empty());
+    }
+
+    @Test
+    void theTimelineKeepsWhatMessagesSay() {
+        VirtualLab lab = VirtualLab.form(options(42));
+        lab.inject(new Fault.KillHost("host02"));
+        lab.runUntil(at -> at.happened(TraceEvent.Promoted.class), 60 * SECOND);
+        TraceEvent.Promoted promotion = lab.timeline().events(0, Long.MAX_VALUE).stream()
+                .filter(TraceEvent.Promoted.class::isInstance)
+                .map(TraceEvent.Promoted.class::cast)
+                .findFirst()
+                .orElseThrow();
+        NodeId dead = promotion.formerMaster();
+
+        assertThat(contents(lab, BusMessageType.PING))
+                .allMatch(ping -> ping.gossip() >= ping.named().size())
+                .anyMatch(ping -> ping.named().size() == 3)
+                .anyMatch(ping -> ping.suspected().contains(dead));
+        assertThat(contents(lab, BusMessageType.FAIL))
+                .anyMatch(fail -> fail.failed().equals(List.of(dead)));
+        assertThat(contents(lab, BusMessageType.FAILOVER_AUTH_REQUEST).getLast())
+                .returns(promotion.epoch(), BusContent::currentEpoch)
+                .returns(Optional.of(dead), BusContent::master)
+                .returns(5_462, BusContent::slots);
+    }
+
+    private static List<BusContent> contents(VirtualLab lab, BusMessageType type) {
+        return lab.timeline().traffic(0, Long.MAX_VALUE).stream()
+                .filter(message -> message.type() == type)
+                .map(message -> message.content().orElseThrow())
+                .toList();
     }
 
     @Test

@@ -101,6 +101,27 @@ class ProbeLedgerTest {
     }
 
     @Test
+    void aWriteDuringTheCheckIsNotTakenForLost() {
+        ledger.acknowledged(5, 10, 0, MASTER, 1);
+        ledger.acknowledged(6, 11, 0, MASTER, 2);
+        long asked = ledger.newest(5);
+        ledger.acknowledged(5, 20, 10, MASTER, 3);
+        ledger.foundAfter(5, asked, 10);
+        ledger.foundAfter(6, ledger.newest(6), 0);
+        assertThat(ledger.checkFinishedAfter(ledger.outagesBegun())).isTrue();
+        assertThat(ledger.report().lost()).hasValue(1);
+    }
+
+    @Test
+    void aCheckDuringWhichAnOutageBeganProvesNothing() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        long outages = ledger.outagesBegun();
+        refuse(3, 5_000);
+        assertThat(ledger.checkFinishedAfter(outages)).isFalse();
+        assertThat(ledger.report().lost()).isEmpty();
+    }
+
+    @Test
     void aNewOutageMakesTheLostWritesUnknownUntilTheyAreCheckedAgain() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         ledger.checkFinished();

@@ -32,11 +32,6 @@ public enum TestServer {
         return program("redis-cli");
     }
 
-    /** The command that starts its Sentinel with a configuration file after it, or the test is skipped. */
-    public String sentinel() {
-        return program("redis-sentinel");
-    }
-
     private String program(String name) {
         if (folder.isEmpty()) {
             return installed(name);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -23,6 +24,9 @@ import org.clusterarium.views.words.Messages;
 
 /** The chaos panel: switches of hosts and nodes, the story of the latest failover, stopwatches and writes. */
 public final class ChaosView extends VBox {
+    /** More hosts are scrolled, or they would push the story out of the window. */
+    private static final int MOST_CARDS = 4;
+
     private final ChaosViewModel viewModel;
     private final Messages messages;
     private final VBox cards = new VBox();
@@ -119,6 +123,9 @@ public final class ChaosView extends VBox {
             List<HostControlCard> made = new ArrayList<>();
             hosts.forEach(host -> made.add(new HostControlCard(host, viewModel.lab(), messages)));
             cards.getChildren().setAll(made);
+            // first out of this box, so that the others keep their places
+            getChildren().remove(1);
+            getChildren().add(1, made.size() > MOST_CARDS ? scrolled(cards) : cards);
         }
         for (int i = 0; i < hosts.size(); i++) {
             ((HostControlCard) cards.getChildren().get(i)).show(hosts.get(i), obstacle);
@@ -126,6 +133,15 @@ public final class ChaosView extends VBox {
         heal.setDisable(obstacle.isPresent() || !viewModel.canHeal());
         Reasons.explain(
                 healBox, heal, obstacle.orElse(messages.get(viewModel.canHeal() ? "heal.help" : "heal.nothing")));
+    }
+
+    private static ScrollPane scrolled(VBox cards) {
+        ScrollPane pane = new ScrollPane(new VBox(cards));
+        pane.setFitToWidth(true);
+        pane.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        pane.setMinHeight(USE_PREF_SIZE);
+        pane.getStyleClass().addAll("bare-scroll", "many-hosts");
+        return pane;
     }
 
     private String text(LabControl.Obstacle obstacle) {

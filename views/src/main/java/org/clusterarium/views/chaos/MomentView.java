@@ -9,6 +9,7 @@ import javafx.scene.text.Text;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.WrappedAddresses;
 
 /** What happens now, and what it waits for. It always has the same room, so that nothing moves when it changes. */
 public final class MomentView extends Label {
@@ -47,8 +48,8 @@ public final class MomentView extends Label {
             writtenAt = now;
             sentence = timeline.map(past -> writer.write(past, now)).orElse(MomentSentence.NONE);
         }
-        String whole = sentence.whole();
-        String text = isAsking.getAsBoolean() || !fits(whole) ? sentence.now() : whole;
+        String whole = WrappedAddresses.unbroken(sentence.whole());
+        String text = isAsking.getAsBoolean() || !fits(whole) ? WrappedAddresses.unbroken(sentence.now()) : whole;
         if (!text.equals(getText())) {
             setText(text);
         }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -49,6 +50,7 @@ public final class LessonViewModel {
     private final Map<Choice, Integer> votes = new IdentityHashMap<>();
     private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
     private Optional<Deployment> lab = Optional.empty();
+    private BooleanSupplier scrollOn = () -> false;
     private boolean isStarting;
     private long restMicros;
 
@@ -317,8 +319,16 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** The next step of a presentation: the experiment of the page, then the next page, and after the last page the next lesson. */
+    /** @param scroll shows more of a long page; false if its end was visible already */
+    void setScrollOn(BooleanSupplier scroll) {
+        scrollOn = scroll;
+    }
+
+    /** The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. */
     public void goOn() {
+        if (scrollOn.getAsBoolean()) {
+            return;
+        }
         Optional<Experiment> next = lesson.get()
                 .flatMap(given -> current().experiment())
                 .filter(experiment -> isReady() && run(experiment).isEmpty());

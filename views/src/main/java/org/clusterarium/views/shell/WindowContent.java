@@ -89,7 +89,7 @@ final class WindowContent extends StackPane {
         subscriptions.add(aids::dispose);
         subscriptions.add(window.presenting().subscribe(isPresenting -> {
             Parts.show(topBar, !isPresenting);
-            foot = isPresenting ? Optional.of(new PresentationFoot(window, language)) : Optional.empty();
+            foot = isPresenting ? Optional.of(PresentationFoot.of(window, language)) : Optional.empty();
             page.setBottom(foot.orElse(null));
             page.pseudoClassStateChanged(PRESENTED, isPresenting);
             lesson.ifPresent(view -> view.setPresented(isPresenting));

@@ -210,7 +210,7 @@ public final class WindowView extends StackPane {
      * Menus and tooltips take the style sheets of the scene over, but not the style of this node. Icons set their own font size, so that
      * em means nothing to them.
      */
-    private static String zoomSheet(double zoom) {
+    static String zoomSheet(double zoom) {
         String css = ".root { -fx-font-size: " + Palette.BASE_FONT_SIZE * zoom + "px; }"
                 + ".ikonli-font-icon { -fx-icon-size: " + 16 * zoom + "px; }"
                 + ".answer-sign .ikonli-font-icon { -fx-icon-size: " + 34 * zoom + "px; }"

@@ -55,7 +55,7 @@ public final class WindowViewModel {
     private static final int ZOOM_STEP_PERCENT = 10;
 
     /** The smallest words are 0.85 em high, and must have 18 pixels to be read from the last row. */
-    private static final int PRESENTED_ZOOM_PERCENT = 165;
+    static final int PRESENTED_ZOOM_PERCENT = 165;
 
     private final MomentViewModel moment = new MomentViewModel();
     private final SelectionViewModel selection = new SelectionViewModel();

@@ -72,6 +72,11 @@ public final class ThinTimeline extends HBox {
                         canvas);
     }
 
+    /** For a picture, in which nothing can be pressed. */
+    public void hideControls() {
+        getChildren().setAll(canvas);
+    }
+
     private void toggleSlow() {
         viewModel.setSpeed(viewModel.moment().speed().get() == SLOW ? 1 : SLOW);
     }

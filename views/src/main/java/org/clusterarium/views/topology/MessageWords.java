@@ -1,10 +1,15 @@
 package org.clusterarium.views.topology;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.trace.BusContent;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
+import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -13,6 +18,10 @@ import org.clusterarium.views.words.Quantities;
 final class MessageWords {
     /** In pixels at 100 %: messages are small, and they move. */
     private static final double NEAR = 16;
+    /** A message with words is about as wide as this on each side. */
+    private static final double NEAR_WORDS = 90;
+
+    private static final int MOST_LISTED = 5;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -33,8 +42,9 @@ final class MessageWords {
                                 .map(to -> links.lane(from, to)))
                         .map(lane -> Math.hypot(lane.xAt(one.progress()) - x, lane.yAt(one.progress()) - y))
                         .orElse(Double.MAX_VALUE);
+        double near = frame.telling() == TopologyFrame.Telling.STEP ? NEAR_WORDS : NEAR;
         return frame.particles().stream()
-                .filter(one -> distance.applyAsDouble(one) <= NEAR * layout.zoom())
+                .filter(one -> distance.applyAsDouble(one) <= near * layout.zoom())
                 .min(Comparator.comparingDouble(distance))
                 .flatMap(one -> timeline.traffic(one.sentMicros(), one.sentMicros() + 1).stream()
                         .filter(sent -> sent.from().equals(one.from())
@@ -44,12 +54,52 @@ final class MessageWords {
                         .map(sent -> tell(sent, one, NodeNames.of(timeline.snapshotAt(frame.timeMicros())))));
     }
 
+    /** One line for the message of a single step. */
+    String step(Particle message, NodeNames names) {
+        String way = texts.get(
+                "step.message",
+                texts.get("legend." + message.kind().name()),
+                names.of(message.from()),
+                names.of(message.to()));
+        return message.content()
+                .map(content -> texts.get("step.epoch", way, Long.toString(content.currentEpoch())))
+                .orElse(way);
+    }
+
     private String tell(BusTraffic sent, Particle drawn, NodeNames names) {
-        return String.join(
-                "\n",
-                texts.get("step.message", sent.type().name(), names.of(sent.from()), names.of(sent.to())),
-                texts.get("legend." + drawn.kind().name() + ".tooltip"),
-                drawn.inferred() ? texts.get("message.inferred") : fate(sent));
+        List<String> lines = new ArrayList<>();
+        lines.add(texts.get("step.message", sent.type().name(), names.of(sent.from()), names.of(sent.to())));
+        lines.add(texts.get("legend." + drawn.kind().name() + ".tooltip"));
+        sent.content().ifPresent(content -> lines.addAll(fields(content, sent, names)));
+        lines.add(drawn.inferred() ? texts.get("message.inferred") : fate(sent));
+        return String.join("\n", lines);
+    }
+
+    private List<String> fields(BusContent content, BusTraffic sent, NodeNames names) {
+        FindingWords lists = new FindingWords(texts.locale(), names::of, MOST_LISTED);
+        String claim = sent.type() == BusMessageType.UPDATE
+                ? "owner"
+                : content.master().isPresent() ? "replica" : "master";
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                texts.get("message.header", Long.toString(content.currentEpoch()), quantities.count(content.offset())));
+        lines.add(texts.get(
+                "message." + claim,
+                names.of(content.master().orElse(sent.from())),
+                quantities.count(content.slots()),
+                Long.toString(content.configEpoch())));
+        int unnamed = content.gossip() - content.named().size();
+        if (content.gossip() > 0) {
+            lines.add(texts.get(
+                    unnamed > 0 ? "message.gossip.more" : "message.gossip", lists.nodes(content.named()), unnamed));
+        }
+        if (!content.suspected().isEmpty()) {
+            lines.add(texts.get("message.suspected", lists.nodes(content.suspected())));
+        }
+        if (!content.failed().isEmpty()) {
+            lines.add(texts.get("message.failed", lists.nodes(content.failed())));
+        }
+        return lines;
     }
 
     private String fate(BusTraffic sent) {

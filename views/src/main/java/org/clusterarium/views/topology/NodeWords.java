@@ -64,12 +64,7 @@ final class NodeWords {
                                 .isPresent();
                 yield isHeard && messages.has(key) ? messages.get(key) : "";
             }
-            case STEP ->
-                messages.get(
-                        "step.message",
-                        messages.get("legend." + message.kind().name()),
-                        names.of(message.from()),
-                        names.of(message.to()));
+            case STEP -> new MessageWords(messages).step(message, names);
         };
     }
 

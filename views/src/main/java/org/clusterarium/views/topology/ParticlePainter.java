@@ -34,9 +34,10 @@ final class ParticlePainter {
     /**
      * Draws all messages of a frame; those between nodes that are not shown are left out.
      *
+     * @param width of the picture, in pixels
      * @param words written beside a message; empty for none
      */
-    void draw(TopologyFrame frame, TopologyLinks links, Function<Particle, String> words) {
+    void draw(TopologyFrame frame, TopologyLinks links, double width, Function<Particle, String> words) {
         int colours = brush.palette().revision().get();
         sprites.begin();
         written.begin();
@@ -47,10 +48,12 @@ final class ParticlePainter {
                 Curve lane = links.lane(from, to);
                 String text = words.apply(particle);
                 double reach = text.isEmpty() ? REACH * brush.zoom() : brush.width(text, Lettering.LARGE) / 2 + PADDING;
+                // words stay inside the picture
+                double x = lane.xAt(particle.progress());
                 (text.isEmpty() ? sprites : written)
                         .show(
                                 particle.message(),
-                                lane.xAt(particle.progress()),
+                                text.isEmpty() ? x : Math.max(reach, Math.min(x, width - reach)),
                                 lane.yAt(particle.progress()),
                                 reach,
                                 text.isEmpty() ? reach : REACH * brush.zoom(),

@@ -86,7 +86,8 @@ public final class ParticlePositions {
                 message.timeMicros(),
                 progress,
                 death,
-                message.evidence() == Evidence.INFERRED);
+                message.evidence() == Evidence.INFERRED,
+                message.content());
     }
 
     /** Slow at both ends, 0 … 1, increasing: messages on a link never overtake one another. */

@@ -110,7 +110,7 @@ final class TopologyCanvas {
         }
         // also if it is equal: the next one shares its parts, so that they are compared at once
         drawn = Optional.of(still);
-        particles.draw(frame, links, message -> words.beside(message, frame.telling()));
+        particles.draw(frame, links, canvas.canvasWidth(), message -> words.beside(message, frame.telling()));
         drawCaptions(frame.timeMicros(), still.colours());
         List<SlotMove> moves = viewModel.moves();
         long counted = moves.isEmpty() ? countedMicros(frame, viewModel) : frame.timeMicros();

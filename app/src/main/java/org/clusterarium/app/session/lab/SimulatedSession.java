@@ -3,6 +3,7 @@ package org.clusterarium.app.session.lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +15,7 @@ import org.clusterarium.app.session.survey.SlotRounds;
 import org.clusterarium.app.session.watch.SessionAccess;
 import org.clusterarium.app.session.watch.SessionWork;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.engine.VirtualClock;
 import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.simulator.twin.Scenario;
@@ -35,16 +37,22 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private static final long MOST_NANOS = 250_000_000;
     /** Of larger clusters a second run would take too much memory: other futures begin later there. */
     private static final int MOST_TWICE = 300;
+    /** The same for a third run. */
+    private static final int MOST_THRICE = 100;
+    /** Until so long after a fault, a run that waits there is near enough. */
+    private static final long NEAR_MICROS = 25_000_000;
+    /** So long the window needs the processor more than further runs do. */
+    private static final long FIRST_PICTURES_NANOS = 2_000_000_000;
 
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Formed> formed = new CompletableFuture<>();
     private final SimulationPace pace = new SimulationPace();
-    private final StandbyRun standby = new StandbyRun(this::scenario);
+    private final StandbyRuns standby = new StandbyRuns(this::scenario);
     private final Thread thread;
     private volatile boolean closed;
 
     /** A lab and what looks at it from outside. */
-    private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots) {}
+    private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots, long nanos) {}
 
     private SimulatedSession(Function<LabClock, VirtualLab> maker, SessionWork.Maker worker) {
         thread = Thread.ofPlatform().daemon().name("simulation").unstarted(() -> run(maker, worker));
@@ -91,10 +99,20 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     public void expectTurnAt(long micros) {
         if (formed.isDone() && !formed.isCompletedExceptionally()) {
             VirtualLab lab = formed.join().lab();
-            if (lab.nodes().size() <= MOST_TWICE) {
-                standby.stayAt(Math.min(micros, lab.nowMicros()) - VirtualClock.START_MICROS);
+            long shown = Math.min(micros, lab.nowMicros());
+            boolean isSettled = System.nanoTime() - formed.join().nanos() >= FIRST_PICTURES_NANOS;
+            if (isSettled && lab.nodes().size() <= MOST_TWICE) {
+                OptionalLong fault = lab.nodes().size() > MOST_THRICE ? OptionalLong.empty() : lastFault(lab, shown);
+                standby.stayAt(shown - VirtualClock.START_MICROS, fault);
             }
         }
+    }
+
+    /** Since the beginning of the simulation; empty if it is long ago. */
+    private static OptionalLong lastFault(VirtualLab lab, long untilMicros) {
+        return FailoverStory.lastFault(lab.timeline().events(untilMicros - NEAR_MICROS, untilMicros + 1)).stream()
+                .map(micros -> micros - VirtualClock.START_MICROS)
+                .findFirst();
     }
 
     /** The lab, once it is formed, watched and written to; fails if it cannot be formed. */
@@ -141,7 +159,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         SlotRounds slots = new SlotRounds(
                 lab.onlooker(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);
         lab.offer(work, Optional.of(slots));
-        return new Formed(lab, work, slots);
+        return new Formed(lab, work, slots, System.nanoTime());
     }
 
     private void letTimeGoBy(VirtualLab lab) {

@@ -95,9 +95,9 @@ final class StandbyRun implements AutoCloseable {
         return true;
     }
 
-    /** Whether the run has come to this moment. */
-    boolean isAt(long elapsedMicros) {
-        return reachedMicros == elapsedMicros;
+    /** How old the run is; far below 0 while there is none. */
+    long reachedMicros() {
+        return reachedMicros;
     }
 
     /**

@@ -16,6 +16,8 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -24,9 +26,10 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.slotmap.OwnershipMap;
 import org.clusterarium.views.slotmap.SlotState;
+import org.clusterarium.views.topology.TopologyLayout;
 import org.junit.jupiter.api.Test;
 
-/** At every moment of recorded failovers the sentence, the state, the story, the slot map and What if say the same. */
+/** At every moment of recorded failovers the sentence, the picture, the state, the story, the slot map and What if say the same. */
 class OneTruthTest {
     private static final long SECOND = 1_000_000;
     private static final long STEP = 50_000;
@@ -129,11 +132,34 @@ class OneTruthTest {
         // what happened after the last poll is known to the story at once
         if (lab.timeline().events(shown.timeMicros() + 1, now + 1).isEmpty()) {
             compareWithState(situation, shown, moment);
+            compareWithPicture(situation, TopologyLayout.of(shown, node -> 0, 1280, 520, 1), moment);
         }
     }
 
     private static boolean isSplit(Situation situation) {
         return situation instanceof Situation.Split;
+    }
+
+    private static void compareWithPicture(Situation situation, TopologyLayout picture, String moment) {
+        int rings = picture.nodes().values().stream()
+                .mapToInt(shape -> shape.node().slots().size())
+                .sum();
+        assertThat(rings > HashSlot.COUNT)
+                .as("two owners in the picture, " + moment)
+                .isEqualTo(isSplit(situation));
+        if (situation instanceof Situation.Replaced it) {
+            assertThat(picture.nodes().get(it.by()).node().slots().size())
+                    .as("picture, " + moment)
+                    .isPositive();
+            assertThat(picture.nodes().get(it.former()).node().slots().size())
+                    .as("picture, " + moment)
+                    .isZero();
+        }
+        if (situation instanceof Situation.Agreed it) {
+            assertThat(it.masters())
+                    .as("FAIL in the picture, " + moment)
+                    .allMatch(master -> picture.nodes().get(master).node().has(NodeFlag.FAIL));
+        }
     }
 
     private static void compareWithStory(Situation situation, Optional<FailoverStory> story, String moment) {

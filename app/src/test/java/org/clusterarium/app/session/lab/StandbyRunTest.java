@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,6 +44,23 @@ class StandbyRunTest {
         }
     }
 
+    @Test
+    void aRunWaitsAtTheLastFaultForUsersWhoGoBack() {
+        Scenario failover = QUIET.with(List.of(DEATH));
+        try (StandbyRuns standby = new StandbyRuns(() -> CompletableFuture.completedFuture(failover))) {
+            Eventually.isTrue("both are there", () -> {
+                standby.stayAt(14 * SECOND, OptionalLong.of(8 * SECOND));
+                return standby.isAt(14 * SECOND) && standby.isAt(8 * SECOND);
+            });
+            standby.stayAt(10 * SECOND, OptionalLong.of(8 * SECOND));
+
+            assertThat(standby.take(failover, 10 * SECOND).map(VirtualRun::elapsedMicros))
+                    .hasValue(8 * SECOND);
+            assertThat(standby.take(failover, 14 * SECOND).map(VirtualRun::elapsedMicros))
+                    .hasValue(14 * SECOND);
+        }
+    }
+
     /** The window asks with every frame. */
     @Test
     void whatFailedIsNotTriedAgain() {
@@ -61,7 +79,7 @@ class StandbyRunTest {
     private static void await(StandbyRun standby, long micros) {
         Eventually.isTrue("the run is on its way", () -> {
             standby.stayAt(micros);
-            return standby.isAt(micros);
+            return standby.reachedMicros() == micros;
         });
     }
 

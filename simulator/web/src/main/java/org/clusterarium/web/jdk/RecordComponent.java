@@ -1,6 +1,7 @@
 package org.clusterarium.web.jdk;
 
 import java.util.function.Function;
+import org.clusterarium.model.text.RecordCodec;
 
 /** A component of a record, from the table that {@code RecordTable} writes. */
 public final class RecordComponent {
@@ -40,6 +41,6 @@ public final class RecordComponent {
     }
 
     public boolean isAnnotationPresent(Class<?> annotation) {
-        return isExact;
+        return isExact && annotation == RecordCodec.Exact.class;
     }
 }

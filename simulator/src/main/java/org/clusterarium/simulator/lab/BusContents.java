@@ -1,0 +1,58 @@
+package org.clusterarium.simulator.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.embeddednode.protocol.bus.BusFlags;
+import org.clusterarium.embeddednode.protocol.bus.BusHeader;
+import org.clusterarium.embeddednode.protocol.bus.BusMessage;
+import org.clusterarium.embeddednode.protocol.bus.Gossip;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.BusContent;
+
+/** Takes from a bus message what a timeline keeps of it. */
+public final class BusContents {
+    private BusContents() {}
+
+    /** Empty for a message with the short header, which has none of these fields. */
+    public static Optional<BusContent> of(BusMessage message) {
+        if (!(message instanceof BusMessage.Identified identified)) {
+            return Optional.empty();
+        }
+        BusHeader header = identified.header();
+        Gossip gossip = message instanceof BusMessage.Heartbeat heartbeat ? heartbeat.gossip() : Gossip.NONE;
+        Optional<BusMessage.Update> update =
+                message instanceof BusMessage.Update it ? Optional.of(it) : Optional.empty();
+        return Optional.of(new BusContent(
+                header.currentEpoch(),
+                update.map(BusMessage.Update::configEpoch).orElse(header.configEpoch()),
+                update.map(BusMessage.Update::slots).orElse(header.slots()).size(),
+                Optional.ofNullable(update.map(BusMessage.Update::owner).orElse(header.master())),
+                header.offset(),
+                gossip.size(),
+                first(gossip),
+                flagged(gossip, BusFlags.PFAIL),
+                message instanceof BusMessage.Fail fail ? List.of(fail.failed()) : flagged(gossip, BusFlags.FAIL)));
+    }
+
+    private static List<NodeId> first(Gossip gossip) {
+        NodeId[] nodes = new NodeId[Math.min(BusContent.MOST_NAMED, gossip.size())];
+        for (int i = 0; i < nodes.length; i++) {
+            nodes[i] = gossip.subject(i).id();
+        }
+        return List.of(nodes);
+    }
+
+    private static List<NodeId> flagged(Gossip gossip, int flag) {
+        if (!gossip.anyHas(flag)) {
+            return List.of();
+        }
+        List<NodeId> nodes = new ArrayList<>();
+        for (int i = 0; i < gossip.size(); i++) {
+            if (gossip.subject(i).has(flag)) {
+                nodes.add(gossip.subject(i).id());
+            }
+        }
+        return nodes;
+    }
+}

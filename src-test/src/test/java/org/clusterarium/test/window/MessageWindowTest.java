@@ -1,0 +1,82 @@
+package org.clusterarium.test.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Point2D;
+import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
+import org.clusterarium.app.window.OwnLabs;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.model.watch.SimulationClock;
+import org.clusterarium.test.server.Await;
+import org.clusterarium.views.topology.TopologyView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A teacher stops a simulation, goes on by one message, and reads it. */
+class MessageWindowTest {
+    /** In pixels; symbols of messages are far smaller. */
+    private static final double WORDS_FROM = 250;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aStepShowsOneMessageAndAClickItsFields() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 5_000, 42));
+            Await.until(
+                    "it is shown",
+                    60,
+                    () -> window.get(() -> window.window().moment().clock().isPresent()));
+            Deployment lab =
+                    window.get(() -> window.window().moment().deployment().get().orElseThrow());
+            SimulationClock clock = lab.clock().orElseThrow();
+            window.key(KeyCode.F11);
+            window.key(KeyCode.SPACE);
+            window.key(KeyCode.RIGHT);
+            Await.until("time stands", 20, () -> clock.speed() == 0);
+            window.settle();
+            window.picture("message-step");
+
+            List<Node> written = window.get(() -> written(window));
+            assertThat(written).hasSize(1);
+            Point2D place = window.point(written.getFirst(), 0.5, 0.5);
+            window.robot().clickOn(place);
+
+            Await.until(
+                    "the card is shown",
+                    20,
+                    () -> window.get(MessageWindowTest::card).isPresent());
+            Tooltip card = window.get(MessageWindowTest::card).orElseThrow();
+            Pictures.write(window.get(() -> card.getScene().snapshot(null)), "message-card");
+            assertThat(card.getText())
+                    .containsSubsequence("→", "Current epoch 6", "Slots", "5,46", "Gossip about", "bytes");
+            window.onFx(card::hide);
+        }
+    }
+
+    private static List<Node> written(ConnectedWindow window) {
+        return window.part(TopologyView.class).lookupAll("Canvas").stream()
+                .filter(canvas -> canvas.getParent() instanceof Group)
+                .filter(sprite -> sprite.isVisible() && ((Canvas) sprite).getWidth() > WORDS_FROM)
+                .toList();
+    }
+
+    private static Optional<Tooltip> card() {
+        return Window.getWindows().stream()
+                .filter(popup -> popup instanceof Tooltip tip && "message-card".equals(tip.getId()))
+                .map(Tooltip.class::cast)
+                .findFirst();
+    }
+}

@@ -1,0 +1,61 @@
+package org.clusterarium.views.shell;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.scene.Scene;
+import javafx.scene.image.Image;
+import javafx.scene.image.WritableImage;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.theme.Theme;
+import org.clusterarium.views.timeline.TimelineViewModel;
+import org.clusterarium.views.topology.TopologyView;
+import org.clusterarium.views.topology.TopologyViewModel;
+
+/** What a class sees, as pictures of 1280 × 720 pixels: topology, sentence and timeline. It is in no window, so the user can go on. For the window's thread. */
+public final class Slide {
+    private static final int WIDTH = 1280;
+    private static final int HEIGHT = 720;
+
+    private final MomentViewModel moment = new MomentViewModel();
+    private final TopologyView topology;
+    private final PresentationFoot foot;
+    private final Scene scene;
+    private final WritableImage image = new WritableImage(WIDTH, HEIGHT);
+
+    public Slide(Deployment recording, Theme theme, Locale language) {
+        moment.deployment().set(Optional.of(recording));
+        SelectionViewModel nothing = new SelectionViewModel();
+        topology = new TopologyView(new TopologyViewModel(moment, nothing), language);
+        topology.setPresented(true);
+        foot = new PresentationFoot(new TimelineViewModel(moment, nothing), () -> false, language);
+        foot.hideControls();
+        StackPane picture = new StackPane(topology);
+        picture.getStyleClass().add("deployment");
+        BorderPane page = new BorderPane(picture, null, null, foot, null);
+        page.getStyleClass().addAll("window-content", "window-page");
+        page.pseudoClassStateChanged(PseudoClass.getPseudoClass("presented"), true);
+        page.getStylesheets()
+                .add(Objects.requireNonNull(Slide.class.getResource("Shell.css"))
+                        .toExternalForm());
+        scene = new Scene(new StackPane(page), WIDTH, HEIGHT);
+        theme.applyTo(scene);
+        scene.getStylesheets().add(WindowView.zoomSheet(WindowViewModel.PRESENTED_ZOOM_PERCENT / 100.0));
+        // canvases need their size and colours before they draw
+        scene.getRoot().applyCss();
+        scene.getRoot().layout();
+    }
+
+    /** The picture of a moment of the recording; the next call paints over it. */
+    public Image at(long micros) {
+        moment.seek(micros);
+        topology.renderFrame();
+        foot.renderFrame();
+        return scene.snapshot(image);
+    }
+}
