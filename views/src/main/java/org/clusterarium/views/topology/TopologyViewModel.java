@@ -211,7 +211,7 @@ public final class TopologyViewModel {
                 || observed()
                         .filter(node -> node.equals(message.from()) || node.equals(message.to()))
                         .isPresent();
-        return !hidden.contains(kind) && (!kind.isGossip() || isOfObserved && !presented.get());
+        return !hidden.contains(kind) && isOfObserved && !(kind.isGossip() && presented.get());
     }
 
     /** The message that a simulation has just sent or delivered, if it stands because of that. */
