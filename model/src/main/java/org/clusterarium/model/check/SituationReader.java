@@ -140,7 +140,9 @@ final class SituationReader {
                 .map(ClusterNode::id)
                 .filter(voter -> !voted.contains(voter) && !forecast.lost().contains(voter))
                 .toList();
-        return new Situation.Voting(candidate, voted.size(), forecast.votes().needed(), awaited);
+        int needed = forecast.votes().needed();
+        // the candidate stops counting when it has won, and so does the story
+        return new Situation.Voting(candidate, Math.min(voted.size(), needed), needed, awaited);
     }
 
     private Situation served() {
