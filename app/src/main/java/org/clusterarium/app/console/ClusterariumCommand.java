@@ -240,11 +240,12 @@ public final class ClusterariumCommand implements Callable<Integer> {
                 mixinStandardHelpOptions = true,
                 versionProvider = ProductVersion.class,
                 description = {
-                    "Runs your application against a test cluster, plays faults, and says how it copes.",
-                    "The application must keep reading or writing keys, best ten times per second or more.",
-                    "It finds the servers in REDIS_NODES, REDIS_HOST, REDIS_PORT, REDIS_URL and REDIS_MASTER.",
-                    "Spring Boot finds them by itself.",
-                    "Example: clusterarium lab test -- redis-cli -c -h {host} -p {port} -r -1 -i 0.05 incr visits"
+                    "Plays faults while your application uses a test cluster, and says how it copes.",
+                    "The application must keep reading or writing keys, best ten times per second.",
+                    "It finds the servers in REDIS_NODES, REDIS_HOST, REDIS_PORT and REDIS_URL, and",
+                    "the name of a master in REDIS_MASTER. Spring Boot needs nothing. Examples:",
+                    "  clusterarium lab test -- java -jar shop.jar",
+                    "  clusterarium lab test -- redis-cli -c -u {url} -r -1 -i 0.05 incr visits"
                 })
         static int test(@Mixin OutputOptions on, @Mixin LabTestArguments test) {
             return on.jobs().testApplication(on.checked(test::request), on.console());

@@ -24,7 +24,7 @@ final class LabTestPage {
                 List.of("Fault", "Result", "Application failed", "Servers needed", "Lost writes", "Errors"),
                 report.outcomes().stream().map(outcome -> row(outcome, report)).toList());
         List<Block> blocks = new ArrayList<>(List.of(
-                new Block.Heading(1, "Does " + report.program() + " survive?"),
+                new Block.Heading(1, "Does my application survive?"),
                 new Block.Answer(report.answer()),
                 new Block.Paragraph(report.servers() + (options.hasSentinels() ? " with Sentinels" : " as a cluster")
                         + ", node timeout "

@@ -23,11 +23,6 @@ import org.clusterarium.simulator.survival.Play;
 record LabTestReport(LabTestJob.Request request, String servers, List<Outcome> outcomes, Optional<String> problem) {
     private static final int MOST_LISTED_WRITES = 10_000;
 
-    /** Without its arguments, which may be secret. */
-    String program() {
-        return request.command().getFirst();
-    }
-
     List<String> violations(Outcome outcome) {
         return request.limits().violations(outcome);
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.SlotSet;
@@ -28,6 +29,8 @@ public final class LabTest implements AutoCloseable {
     private static final long LAST_CHANCE_MILLIS = 1_500;
 
     private static final int LONGEST_LINE = 300;
+    /** Such lines, and empty ones, would push the messages out of a report. */
+    private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at|File|\\.\\.\\.) .*|\\s*");
 
     private final LabTestOptions options;
     private final Logbook logbook = new Logbook();
@@ -124,11 +127,15 @@ public final class LabTest implements AutoCloseable {
         }
         long since = logbook.now();
         running = application;
-        application.start(
-                line -> logbook.add(now ->
-                        new Sighting.Output(now, line.substring(0, Math.min(line.length(), LONGEST_LINE)))),
-                code -> logbook.add(now -> new Sighting.Exit(now, code)));
+        application.start(this::printed, code -> logbook.add(now -> new Sighting.Exit(now, code)));
         return since;
+    }
+
+    private void printed(String line) {
+        if (!STACK_FRAME.matcher(line).matches()) {
+            String start = line.substring(0, Math.min(line.length(), LONGEST_LINE));
+            logbook.add(now -> new Sighting.Output(now, start.strip()));
+        }
     }
 
     private synchronized void stopApplication() {

@@ -92,11 +92,15 @@ final class Relay implements AutoCloseable {
         private final @Nullable Server source;
 
         private final @Nullable Wiretap tap;
+        /** Of the target, when the connection came. */
+        private final State found;
+
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 
         Link(Socket caller, Server target) {
             this.caller = caller;
             this.target = target;
+            found = target.state();
             String from = caller.getInetAddress().getHostAddress();
             source = servers.stream()
                     .filter(one -> one.hidden().host().equals(from))
@@ -109,7 +113,10 @@ final class Relay implements AutoCloseable {
         void run(int port) {
             try {
                 caller.setTcpNoDelay(true);
-                if (target.state() != State.WITHOUT_POWER) {
+                if (found == State.DEAD) {
+                    end(Cause.REFUSED);
+                    return;
+                } else if (found != State.WITHOUT_POWER) {
                     callee.setTcpNoDelay(true);
                     callee.connect(new InetSocketAddress(target.hidden().host(), port));
                     Thread.startVirtualThread(this::carryReplies);
@@ -141,10 +148,9 @@ final class Relay implements AutoCloseable {
             byte[] buffer = new byte[1 << 14];
             for (int count = read(callee, buffer); count > 0; count = read(callee, buffer)) {
                 awaitPassage();
-                if (tap != null && !hasEnded.get()) {
-                    tap.received(buffer, count);
+                if (tap == null || (!hasEnded.get() && tap.received(buffer, count))) {
+                    write(caller, buffer, count);
                 }
-                write(caller, buffer, count);
             }
             awaitPassage();
             end(Cause.BY_SERVER);
@@ -161,7 +167,8 @@ final class Relay implements AutoCloseable {
         }
 
         boolean isHeld() {
-            return target.state() == State.WITHOUT_POWER
+            return found == State.WITHOUT_POWER
+                    || target.state() == State.WITHOUT_POWER
                     || (source != null
                             && (source.state() == State.WITHOUT_POWER
                                     || cut.test(source, target)

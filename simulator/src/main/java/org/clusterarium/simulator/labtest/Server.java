@@ -2,6 +2,7 @@ package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
@@ -27,7 +28,7 @@ final class Server {
     private final Line line = new Line();
 
     private volatile State state = State.DEAD;
-    private @Nullable ServerProcess process;
+    private volatile @Nullable ServerProcess process;
     private boolean isClosed;
 
     /** @param hidden where it listens, and from where it connects */
@@ -59,6 +60,12 @@ final class Server {
         return state;
     }
 
+    /** Tells later whether the process that runs now still does. */
+    BooleanSupplier sameLife() {
+        ServerProcess now = process;
+        return () -> now != null && now.equals(process);
+    }
+
     synchronized void start() {
         if (isClosed) {
             throw new LabTestException("The test was stopped.");
@@ -75,9 +82,10 @@ final class Server {
     /** @param after {@code DEAD} or {@code WITHOUT_POWER} */
     synchronized void kill(State after) {
         state = after;
-        if (process != null) {
-            process.kill();
-            process = null;
+        ServerProcess ending = process;
+        process = null;
+        if (ending != null) {
+            ending.kill();
         }
     }
 

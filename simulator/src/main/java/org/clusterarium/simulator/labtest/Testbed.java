@@ -39,7 +39,7 @@ final class Testbed implements AutoCloseable {
     Testbed(Logbook logbook) throws IOException {
         this.logbook = logbook;
         folder = TempFolder.create();
-        relay = new Relay(all, server -> new Wiretap(server.name(), commands, logbook, () -> position(server)));
+        relay = new Relay(all, server -> new Wiretap(server, commands, logbook, () -> position(server)));
     }
 
     /** Starts all processes and introduces them. */
@@ -103,8 +103,8 @@ final class Testbed implements AutoCloseable {
 
     /** Starts a dead server, and returns when it answers. */
     void boot(Server server) {
-        relay.dropHeld(server);
         server.start();
+        relay.dropHeld(server);
         if (!logbook.await(START, () -> !server.ask("PING").equals(Reply.CLOSED))) {
             throw new LabTestException("The server " + server.name()
                     + " does not answer. The test needs Redis 7.0 or newer, or Valkey." + lastWords(server));

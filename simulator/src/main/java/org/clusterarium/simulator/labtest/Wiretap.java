@@ -2,6 +2,7 @@ package org.clusterarium.simulator.labtest;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.simulator.survival.Conversation;
@@ -13,13 +14,15 @@ import org.clusterarium.simulator.survival.Sighting;
 final class Wiretap {
     private final String server;
     private final Conversation conversation;
+    private final BooleanSupplier isAlive;
     private final Logbook logbook;
     private final Supplier<Optional<Position>> position;
 
     /** @param position asks the server how far its replication stream is */
-    Wiretap(String server, CommandTable table, Logbook logbook, Supplier<Optional<Position>> position) {
-        this.server = server;
-        this.conversation = new Conversation(server, table);
+    Wiretap(Server server, CommandTable table, Logbook logbook, Supplier<Optional<Position>> position) {
+        this.server = server.name();
+        this.isAlive = server.sameLife();
+        this.conversation = new Conversation(server.name(), table);
         this.logbook = logbook;
         this.position = position;
     }
@@ -28,13 +31,20 @@ final class Wiretap {
         conversation.sent(bytes, length, logbook.now());
     }
 
-    /** Call it before the application gets the bytes: its next write would move the position. */
-    void received(byte[] bytes, int length) {
+    /**
+     * Call it before the application gets the bytes: its next write would move the position.
+     *
+     * @return false if the application must not get them, because the server died before it told the position
+     */
+    boolean received(byte[] bytes, int length) {
         List<Exchange> done;
         synchronized (this) {
             done = conversation.received(bytes, length);
         }
         Optional<Position> reached = done.stream().anyMatch(Exchange::isChange) ? position.get() : Optional.empty();
+        if (!isAlive.getAsBoolean()) {
+            return false;
+        }
         for (Exchange one : done) {
             logbook.add(now -> new Sighting.Answer(
                     now,
@@ -44,6 +54,7 @@ final class Wiretap {
                     one.error(),
                     one.isChange() ? reached : Optional.empty()));
         }
+        return true;
     }
 
     synchronized void ended(Sighting.Cause cause) {
