@@ -80,7 +80,11 @@ class FaultLabTest {
                 .map(Outcome.LostWrite::key)
                 .collect(Collectors.toSet());
         assertThat(missing).isNotEmpty().hasSizeLessThan(acknowledged.size());
-        assertThat(reported).containsExactlyInAnyOrderElementsOf(missing);
+        assertThat(reported).containsAll(missing);
+        // a server can also acknowledge a write for which the client has stopped waiting
+        for (String key : reported) {
+            assertThat(send(lab.endpoints(), 0, "GET", key)).as(key).isInstanceOf(Reply.Nothing.class);
+        }
     }
 
     /** Asks the nodes in turn where the master is. */
