@@ -223,6 +223,8 @@ class ClusterLifeTest {
         assertThat(commands.err()).contains("lacks", "+cluster|failover").doesNotContain("meet");
         commands.set("REDISCLI_AUTH", "");
         assertThat(execute("cluster", "resume", seed)).as(commands.said()).isZero();
+        // a replica that is restarted later would lose the user, and the check would rightly call that a risk
+        members().forEach(server -> send(server, "ACL", "DELUSER", "ann"));
     }
 
     /** The one that leaves is the master that was promoted just now; its replica finds another master. */
