@@ -24,12 +24,16 @@ public final class Main {
 
     public static void main(String[] words) {
         String[] arguments = inOrder(words);
+        boolean isBrief = arguments.length > 0 && BRIEF.contains(arguments[0]);
+        if (isBrief) {
+            WarmUp.start();
+        }
         Composition composition = new Composition(System.getProperties(), System.getenv(), System.in);
         int status = arguments.length == 0
                 ? composition.openWindow(Optional.empty(), console())
                 : ClusterariumCommand.commandLine(composition, arguments).execute(arguments);
         int exitCode = written(status, System.out, System.err);
-        if (arguments.length > 0 && BRIEF.contains(arguments[0]) && !isEnding()) {
+        if (isBrief && !isEnding()) {
             Runtime.getRuntime().halt(exitCode);
         }
         System.exit(exitCode);

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.Voters;
 
 /**
  * Masters of a cluster that have just died: the others call one failed only after the node timeout, but its slots are refused from the first moment on.
- * It is taken for dead if it does not answer here, and its replicas have lost it, or another node gets no answer either.
+ * It is taken for dead if it does not answer here, and another node has lost it too: its replicas, or without replicas any node.
  */
 final class SilentMasterCheck {
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -35,8 +35,9 @@ final class SilentMasterCheck {
                     .filter(replica -> answering.contains(replica.id()) && !replica.has(NodeFlag.NOFAILOVER))
                     .map(ClusterNode::id)
                     .toList();
-            boolean isLost = !replicas.isEmpty()
-                    && replicas.stream()
+            boolean isLost = replicas.isEmpty()
+                    ? isDisconnected(master.id(), observation)
+                    : replicas.stream()
                             .noneMatch(replica -> factsOf(replica, observation).masterLinkUp());
             if (isLost || master.has(NodeFlag.PFAIL)) {
                 findings.add(new ReplicaFinding.MasterSilent(
@@ -47,6 +48,13 @@ final class SilentMasterCheck {
             }
         }
         return findings;
+    }
+
+    /** One node is enough: each connects again ten times per second, and calls the link connected while it tries. */
+    private static boolean isDisconnected(NodeId master, ClusterObservation observation) {
+        return observation.views().stream()
+                .flatMap(view -> view.topology().nodes().stream())
+                .anyMatch(node -> node.id().equals(master) && !node.linkConnected());
     }
 
     private static NodeFacts factsOf(NodeId node, ClusterObservation observation) {

@@ -109,6 +109,30 @@ class TroubledClustersTest {
     }
 
     @Test
+    void aDeadMasterWithoutReplicaIsAnOutageBeforeItIsSuspected() {
+        ClusterTopology three = Clusters.fresh(3, 0, 0);
+        assertThat(check(views(three, Set.of(id(0))), Map.of(), Map.of()))
+                .doesNotHaveAnyElementsOfTypes(ReplicaFinding.MasterSilent.class);
+        ClusterTopology lost = Clusters.change(
+                three,
+                id(0),
+                node -> new ClusterNode(
+                        node.id(),
+                        node.address(),
+                        "",
+                        node.flags(),
+                        node.masterId(),
+                        0,
+                        0,
+                        node.configEpoch(),
+                        false,
+                        node.slots(),
+                        List.of()));
+        assertThat(check(views(lost, Set.of(id(0))), Map.of(), Map.of()))
+                .contains(new ReplicaFinding.MasterSilent(id(0), List.of(), 0, 0));
+    }
+
+    @Test
     void aMasterThatOnlyThisComputerCannotReachIsNotCalledDead() {
         assertThat(check(
                         views(HEALTHY, Set.of(id(0))),
