@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.application.ColorScheme;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ClusterariumCommand implements Callable<Integer> {
     /** What a command line begins with, unless it opens the window. */
     private static final List<String> GROUPS =
-            List.of("cluster", "sentinel", "keys", "watch", "incident", "lab", "sim");
+            List.of("cluster", "sentinel", "keys", "migrate", "watch", "incident", "lab", "sim");
 
     /** The commands of {@code cluster}, as its help lists them. */
     private static final List<String> OF_CLUSTER = List.of(
@@ -130,6 +131,7 @@ public final class ClusterariumCommand implements Callable<Integer> {
             case "cluster" -> group(words, new ClusterCommand(), OF_CLUSTER, furtherOfCluster(words));
             case "sentinel" -> group(words, new SentinelCommand(), OF_SENTINEL);
             case "keys" -> group(words, new KeysCommand(), List.of("report"));
+            case "migrate" -> new CommandLine(new MigrateCommand());
             case "watch" -> new CommandLine(new WatchCommand());
             case "incident" -> group(words, new IncidentCommand(), IncidentCommand.NAMES);
             case "lab" -> group(words, new LabCommand(), List.of("run", "test", "demo"));

@@ -44,6 +44,20 @@ public record ConnectionRequest(
         return new ConnectionRequest(saved, settings.withName(name), seeds, passwordFile, ask, other, sentinels);
     }
 
+    /** The same with another login. */
+    ConnectionRequest as(String user, Optional<Path> file, boolean asks) {
+        ConnectionSettings changed = new ConnectionSettings(
+                settings.name(),
+                settings.label(),
+                settings.seeds(),
+                user,
+                settings.tls(),
+                settings.ssh(),
+                settings.addressMap(),
+                settings.lastKnown());
+        return new ConnectionRequest(saved, changed, seeds, file, asks, other, sentinels);
+    }
+
     ConnectionRequest with(OtherServer server) {
         return new ConnectionRequest(saved, settings, seeds, passwordFile, ask, Optional.of(server), sentinels);
     }

@@ -142,6 +142,9 @@ public interface Jobs {
     /** Records deployments until the process is told to end; returns 1 if it cannot begin. */
     int watch(WatchRequest request, Console console);
 
+    /** Migrates all data to another deployment until the process is told to end, or until the switch; returns 1 if it cannot. */
+    int migrate(MigrateRequest request, Console console);
+
     /** Opens the window on a simulation. */
     int showSimulation(SimulationSource source, Console console);
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,6 +181,23 @@ public final class RemoteAccess {
     public Path journals() {
         ownFolder("backups");
         return ownFolder("operations");
+    }
+
+    /** Where migrations keep their records and the data on their way; it need not exist. */
+    public Path migrations() {
+        return ownFolder("migrations");
+    }
+
+    /** Whether the environment has a password for a server outside the deployment. */
+    boolean hasOtherPassword() {
+        return variable(OTHER_PASSWORD_VARIABLE).isPresent();
+    }
+
+    /** The same for the source of a migration, whose password is that of {@link #OTHER_PASSWORD_VARIABLE}. */
+    RemoteAccess forSource() {
+        Map<String, String> changed = new HashMap<>(environment);
+        changed.put(PASSWORD_VARIABLE, environment.getOrDefault(OTHER_PASSWORD_VARIABLE, ""));
+        return new RemoteAccess(properties, changed, border);
     }
 
     /** Which servers outside clusters belong together. */

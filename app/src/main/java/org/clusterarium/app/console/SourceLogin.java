@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** The login at the server that an import takes its keys from. */
+/** The login at the server that an import or a migration takes its keys from. */
 final class SourceLogin {
     @Option(
             names = {"--from-user", "--cluster-from-user"},

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
-final class SystemCommands {
+public final class SystemCommands {
     private static final int PATIENCE_SECONDS = 30;
     private static final String SYSTEM = System.getProperty("os.name", "");
     /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
@@ -43,7 +43,7 @@ final class SystemCommands {
     }
 
     /** @throws IOException if it ends with an error, or not within 30 seconds */
-    static void inShell(String line, Map<String, String> variables, String input)
+    public static void inShell(String line, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
         run(
                 SYSTEM.startsWith("Windows") ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),

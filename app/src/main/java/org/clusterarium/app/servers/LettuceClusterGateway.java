@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -254,6 +255,28 @@ public final class LettuceClusterGateway implements ClusterGateway, WorkGateway 
             options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
             throw e;
         }
+    }
+
+    /**
+     * A connection for a migration, which passes on all commands of the source. The caller says which of its commands the logs get.
+     *
+     * @param server where it is reached
+     */
+    public ServerConnection forMigration(NodeAddress server, NodeCommand purpose) throws IOException {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(purpose, mode);
+        }
+        Consumer<NodeCommand> log = command -> options.listener()
+                .sendingAll(List.of(new ExchangeListener.Exchange(
+                        exchanges.incrementAndGet(),
+                        mode,
+                        server,
+                        command,
+                        false,
+                        !CommandPolicy.changesNothing(command))));
+        ServerConnection connection = new ServerConnection(options, server, log);
+        log.accept(purpose);
+        return connection;
     }
 
     /** How commands get to a node, with the answers in order; never fails. */

@@ -67,7 +67,8 @@ final class RdbDownload {
                 .orElse(0);
     }
 
-    private long receive(DirectSocket socket, OutputStream sink) throws IOException {
+    /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */
+    long receive(DirectSocket socket, OutputStream sink) throws IOException {
         InputStream in = socket.in();
         String announced = socket.line();
         while (announced.isEmpty()) {

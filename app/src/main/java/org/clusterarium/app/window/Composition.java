@@ -27,6 +27,8 @@ import org.clusterarium.app.console.KeysRequest;
 import org.clusterarium.app.console.LabTestJob;
 import org.clusterarium.app.console.LogJob;
 import org.clusterarium.app.console.LogRequest;
+import org.clusterarium.app.console.MigrateJob;
+import org.clusterarium.app.console.MigrateRequest;
 import org.clusterarium.app.console.OperationJob;
 import org.clusterarium.app.console.OperationRequest;
 import org.clusterarium.app.console.PageJob;
@@ -212,6 +214,11 @@ final class Composition implements Jobs {
     @Override
     public int watch(WatchRequest request, Console console) {
         return new WatchJob(access, environment, console).run(request);
+    }
+
+    @Override
+    public int migrate(MigrateRequest request, Console console) {
+        return new MigrateJob(access, request, console).run();
     }
 
     private OperationJob operations(Console console) {

@@ -13,6 +13,9 @@ import java.util.Optional;
  * @param read the newest in common numbering that it takes; versions from 80 on are Valkey's own, and Valkey alone knows them
  */
 public record RdbVersions(int written, int sent, int read) {
+    /** The newest version that both Redis and Valkey read. */
+    public static final int SHARED = 11;
+
     private static final int FIRST_OF_VALKEY = 80;
 
     /** Of a server; empty for versions that are newer than this table. Those are asked by trying. */
@@ -83,7 +86,8 @@ public record RdbVersions(int written, int sent, int read) {
                 || read.get().canFollow(sent.get()) && !read.get().followsForATime(sent.get());
     }
 
-    private boolean reads(int version) {
+    /** Whether this server takes a value in that version of the format. */
+    public boolean reads(int version) {
         return version <= read || version >= FIRST_OF_VALKEY && version <= written;
     }
 }

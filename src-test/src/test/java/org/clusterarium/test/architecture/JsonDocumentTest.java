@@ -67,6 +67,7 @@ class JsonDocumentTest {
             Map.entry("sentinel info and sentinel check", "console/SentinelStatus"),
             Map.entry("keys report", "keys/ReportDocument"),
             Map.entry("incident list, incident show and notifications", "fleet/IncidentDocument"),
+            Map.entry("migrate", "console/MigrateReport"),
             Map.entry("incident read", "console/LogJob"),
             Map.entry("lab run", "window/LabJob"),
             Map.entry("lab test", "console/LabTestReport"),

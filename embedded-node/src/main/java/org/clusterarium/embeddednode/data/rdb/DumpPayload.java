@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.data.rdb;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.ServerVersion;
@@ -20,6 +22,18 @@ public final class DumpPayload {
         out.writeByte(ValueWriter.type(value));
         new ValueWriter(out).write(value);
         return footed(out, ValueWriter.version(value));
+    }
+
+    /** The payload of a value as a file has it, with the oldest version that has its form. */
+    static byte[] of(int type, byte[] body, int from, int length) {
+        ByteBuffer payload = ByteBuffer.allocate(1 + length + FOOTER).order(ByteOrder.LITTLE_ENDIAN);
+        payload.put((byte) type).put(body, from, length).putShort((short) RdbFormat.versionWith(type));
+        return payload.putLong(Crc64.of(payload.array(), 0, payload.position())).array();
+    }
+
+    /** The same value with the oldest version that has its form: a server refuses newer versions, even for forms that it knows. */
+    static byte[] withOldestVersion(byte[] payload) {
+        return of(payload[0] & 0xff, payload, 1, payload.length - 1 - FOOTER);
     }
 
     /** The payload of a string, not compressed. */

@@ -255,6 +255,17 @@ public final class RdbFile {
         return new RdbInput(in.bytes, from, from + (int) valueBytes()).readString();
     }
 
+    /** The value as DUMP would answer it. Only for values below 2 GB, see {@link #valueBytes}. */
+    public byte[] payload() throws IOException {
+        byte[] value = new byte[(int) valueBytes()];
+        if (in.isKept()) {
+            System.arraycopy(in.bytes, in.indexOf(start), value, 0, value.length);
+        } else {
+            in.read(start, value, value.length);
+        }
+        return DumpPayload.of(type, value, 0, value.length);
+    }
+
     /** Takes what a buffer has, and gives another one that is empty. */
     @FunctionalInterface
     public interface Outlet {

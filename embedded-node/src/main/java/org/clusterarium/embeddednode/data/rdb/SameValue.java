@@ -1,17 +1,18 @@
 package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.clusterarium.embeddednode.config.ConfigStore;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.SetValue;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
+import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
+import org.clusterarium.embeddednode.data.keyspace.StreamId;
+import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
-import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
 /**
  * Whether two servers hold the same value. Payloads of DUMP tell the version of their server, and list the members of large sets and hashes in an
@@ -24,33 +25,66 @@ public final class SameValue {
 
     /** False also for values that differ only in what cannot be read here, such as those of modules. */
     public static boolean in(byte[] one, byte[] other) {
+        return in(one, other, true);
+    }
+
+    /** @param withFieldExpiry whether the fields of hashes must expire at the same times */
+    public static boolean in(byte[] one, byte[] other, boolean withFieldExpiry) {
         if (one.length <= FOOTER || other.length <= FOOTER) {
             return false;
         }
         if (Arrays.equals(one, 0, one.length - FOOTER, other, 0, other.length - FOOTER)) {
             return true;
         }
-        ValueFactory values = new Databases(1, false, () -> 0, new ConfigStore()).values();
         try {
-            return content(DumpPayload.read(one, values)).equals(content(DumpPayload.read(other, values)));
+            Value first = PortableValue.read(one);
+            Value second = PortableValue.read(other);
+            return first.type() == second.type()
+                    && content(first, withFieldExpiry).equals(content(second, withFieldExpiry));
         } catch (RdbFormatException unreadable) {
             return false;
         }
     }
 
-    private static List<ByteBuffer> content(Value value) {
+    private static List<ByteBuffer> content(Value value, boolean withFieldExpiry) {
         List<ByteBuffer> parts = new ArrayList<>();
         if (value instanceof SetValue set) {
             set.forEachMember(member -> parts.add(ByteBuffer.wrap(member)));
         } else if (value instanceof HashValue hash) {
-            hash.forEachField((field, text) -> parts.add(pair(field, text)));
+            hash.forEachField((field, text) -> parts.add(pair(
+                    field,
+                    pair(text, bytes(withFieldExpiry ? (double) hash.expireAt(field) : 0))
+                            .array())));
         } else if (value instanceof SortedSetValue sorted) {
-            sorted.forEachMember(member -> parts.add(pair(member.key(), bytes(member.score()))));
+            sorted.forEachMember(member -> parts.add(pair(member.key(), bytes(member.score() + 0.0))));
+        } else if (value instanceof StreamValue stream) {
+            return content(stream);
         } else {
             parts.add(ByteBuffer.wrap(DumpPayload.of(value, false)));
         }
         Collections.sort(parts);
         return parts;
+    }
+
+    /** Without what differs even between a master and its replica: when consumers were seen, and how the entries are packed. */
+    private static List<ByteBuffer> content(StreamValue stream) {
+        List<ByteBuffer> parts = new ArrayList<>(List.of(named(new byte[0], stream.lastId())));
+        stream.forward(StreamId.ZERO, StreamId.MAX, entry -> {
+            parts.add(named(new byte[0], entry.id()));
+            entry.forEachWord((bytes, from, length) ->
+                    parts.add(ByteBuffer.wrap(Arrays.copyOfRange(bytes, from, from + length))));
+            return true;
+        });
+        for (StreamGroup group : stream.groups()) {
+            parts.add(named(group.name(), group.lastDelivered()));
+            group.pending()
+                    .forEach((id, pending) -> parts.add(named(pending.consumer().name(), id)));
+        }
+        return parts;
+    }
+
+    private static ByteBuffer named(byte[] name, StreamId id) {
+        return pair(name, id.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     private static byte[] bytes(double score) {

@@ -1,0 +1,193 @@
+package org.clusterarium.app.migration;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
+import org.jspecify.annotations.Nullable;
+
+/** A migration between two switches: one side has the applications, and the other one follows it. The thread of the {@link MigrationRun} drives it. */
+final class Direction implements AutoCloseable {
+    private static final long IDLE_MILLIS = 50;
+    private static final long RETRY_MILLIS = 300;
+
+    private final Side from;
+    private final Side to;
+    private final Values values;
+    private final Progress progress;
+    private final WriteAccess access;
+    private final Streams streams;
+    private final Target target;
+    private final Links source;
+    private final Comparison comparison;
+    private final Libraries libraries = new Libraries();
+    private final Set<String> unknownCommands = new HashSet<>();
+    private final boolean isResumed;
+    private @Nullable Follower follower;
+    private volatile boolean isReady;
+    private volatile boolean isCopying;
+    private volatile long currentMillis = Pace.millis();
+
+    /** @param access to the deployment that follows */
+    Direction(Side from, WriteAccess access, Streams streams, Values values, Progress progress, boolean isResumed) {
+        this.from = from;
+        this.to = access.side();
+        this.access = access;
+        this.streams = streams;
+        this.values = values;
+        this.progress = progress;
+        this.isResumed = isResumed;
+        this.target = new Target(to, access::login, values::require, progress);
+        this.source = new Links(from, "DUMP");
+        this.comparison = new Comparison(this);
+        comparison.start();
+    }
+
+    /**
+     * Does one round of work, or waits a moment if there is none.
+     *
+     * @throws MigrationException if the migration cannot go on
+     */
+    void step() {
+        try {
+            Optional<Notice> trouble = streams.trouble();
+            if (trouble.isPresent() && trouble.get().kind().level() == Notice.Level.REFUSAL) {
+                throw new MigrationException(trouble.get());
+            }
+            boolean hasMore = !progress.isPaused() && work();
+            progress.waitsFor(trouble);
+            if (!hasMore) {
+                streams.await(IDLE_MILLIS);
+            }
+        } catch (MigrationException e) {
+            if (!e.mayPass()) {
+                throw e;
+            }
+            progress.waitsFor(Optional.of(e.notice()));
+            Pace.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /** One round. Returns whether more is waiting. */
+    boolean work() {
+        try {
+            if (follower == null) {
+                access.keepClosed();
+                follower = new Follower(this);
+                comparison.isDue();
+            }
+            boolean hasMore = follower.step();
+            isCopying = follower.isCopying();
+            isReady = !isCopying
+                    && streams.isFollowing()
+                    && (streams.isScanning() || streams.all().stream().allMatch(Spool::hasSnapshot));
+            currentMillis = Math.max(currentMillis, Pace.millis() - follower.delayMillis());
+            return hasMore;
+        } catch (Target.UnknownCommandException unknown) {
+            unknownCommands.add(String.valueOf(unknown.getMessage()));
+            forget();
+            return true;
+        } catch (MigrationException e) {
+            forget();
+            throw e;
+        }
+    }
+
+    /** The next round reads from the target how far it is. */
+    void forget() {
+        isReady = false;
+        isCopying = false;
+        comparison.isDue();
+        if (follower != null) {
+            follower.close();
+        }
+        follower = null;
+    }
+
+    /** Whether the target has everything that was read. */
+    boolean isClean() {
+        return follower != null && follower.isClean();
+    }
+
+    boolean isReadyToCompare() {
+        return isReady;
+    }
+
+    /** Whether everything is copied and compared. */
+    boolean isInStep() {
+        return isReady && comparison.isDone();
+    }
+
+    MigrationStatus.Phase phase() {
+        if (isReady) {
+            return comparison.isDone() ? MigrationStatus.Phase.FOLLOWING : MigrationStatus.Phase.COMPARING;
+        }
+        return isCopying ? MigrationStatus.Phase.COPYING : MigrationStatus.Phase.CONNECTING;
+    }
+
+    boolean hasCopiedBefore() {
+        return isResumed || progress.copiedKeys.get() > 0;
+    }
+
+    long delayBytes() {
+        return streams.all().stream()
+                .mapToLong(spool -> Math.max(0, spool.end() - spool.confirmed()))
+                .sum();
+    }
+
+    long delayMillis() {
+        return Pace.millis() - currentMillis;
+    }
+
+    Side from() {
+        return from;
+    }
+
+    Side to() {
+        return to;
+    }
+
+    Streams streams() {
+        return streams;
+    }
+
+    Target target() {
+        return target;
+    }
+
+    Links source() {
+        return source;
+    }
+
+    Values values() {
+        return values;
+    }
+
+    Progress progress() {
+        return progress;
+    }
+
+    Comparison comparison() {
+        return comparison;
+    }
+
+    Libraries libraries() {
+        return libraries;
+    }
+
+    /** Names of commands that the target has refused. */
+    Set<String> unknownCommands() {
+        return unknownCommands;
+    }
+
+    @Override
+    public void close() {
+        forget();
+        comparison.close();
+        streams.close();
+        target.close();
+        source.close();
+    }
+}

@@ -1,0 +1,218 @@
+package org.clusterarium.app.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** The connections of one thread to the servers of one side. All methods block, and throw a {@link MigrationException} if a server does not answer. */
+final class Links implements AutoCloseable {
+    private static final long PATIENCE_MILLIS = 10_000;
+    /** A server decodes at least so much of a large value in a millisecond. */
+    private static final int BYTES_PER_MILLI = 2_000;
+    /** The system takes so much without waiting for the server. */
+    private static final int BUFFERED_BYTES = 8 << 10;
+
+    private static final int KEYS_PER_SCAN = 500;
+
+    private final Side side;
+    private final String purpose;
+    private final Supplier<List<Command>> greeting;
+    private final Map<NodeAddress, ServerConnection> open = new ConcurrentHashMap<>();
+
+    /** @param purpose the command that the audit log gets for each connection */
+    Links(Side side, String purpose) {
+        this(side, purpose, List::of);
+    }
+
+    /** @param greeting what a new connection sends first */
+    Links(Side side, String purpose, Supplier<List<Command>> greeting) {
+        this.side = side;
+        this.purpose = purpose;
+        this.greeting = greeting;
+    }
+
+    private ServerConnection to(NodeAddress server) {
+        ServerConnection connection = open.get(server);
+        if (connection == null) {
+            connection = side.connect(server, purpose);
+            open.put(server, connection);
+            try {
+                greeting.get().forEach(command -> ask(server, command));
+            } catch (MigrationException e) {
+                close();
+                throw e;
+            }
+        }
+        return connection;
+    }
+
+    /** Sends to all servers, then reads all replies. Errors are replies. */
+    Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<Command>> commands) {
+        commands.keySet().forEach(this::to);
+        Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
+        @Nullable NodeAddress current = null;
+        try {
+            for (Map.Entry<NodeAddress, List<Command>> entry : commands.entrySet()) {
+                current = entry.getKey();
+                write(to(current), entry.getValue());
+            }
+            for (Map.Entry<NodeAddress, List<Command>> entry : commands.entrySet()) {
+                current = entry.getKey();
+                ServerConnection connection = to(current);
+                List<NodeReply> own = new ArrayList<>(entry.getValue().size());
+                while (own.size() < entry.getValue().size()) {
+                    own.add(connection.reply());
+                }
+                replies.put(current, own);
+            }
+            return replies;
+        } catch (IOException e) {
+            close();
+            throw Side.lost(Objects.requireNonNull(current), e);
+        }
+    }
+
+    private static void write(ServerConnection connection, List<Command> commands) throws IOException {
+        CommandBuffer buffer = new CommandBuffer();
+        commands.forEach(command -> command.writeTo(buffer));
+        long patience = PATIENCE_MILLIS + buffer.length() / BYTES_PER_MILLI;
+        connection.patience(patience);
+        // a socket has no time limit for writing, and a suspended server takes nothing
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        if (buffer.length() > BUFFERED_BYTES) {
+            var unused = written.orTimeout(patience, TimeUnit.MILLISECONDS).exceptionally(late -> {
+                connection.close();
+                return null;
+            });
+        }
+        try {
+            connection.write(buffer);
+        } finally {
+            written.complete(null);
+        }
+    }
+
+    List<NodeReply> send(NodeAddress server, List<Command> commands) {
+        return Objects.requireNonNull(exchange(Map.of(server, commands)).get(server));
+    }
+
+    /** An error is a reply. */
+    NodeReply tryAsk(NodeAddress server, Command command) {
+        return send(server, List.of(command)).getFirst();
+    }
+
+    /** @throws MigrationException also for an error */
+    NodeReply ask(NodeAddress server, Command command) {
+        return required(server, command, tryAsk(server, command));
+    }
+
+    /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
+    void change(Map<NodeAddress, List<Command>> commands) {
+        commands.forEach((server, own) -> own.forEach(command -> to(server)
+                .log(NodeCommand.ofBytes(IntStream.range(0, command.size())
+                        .mapToObj(command::word)
+                        .toList()))));
+        exchange(commands).forEach((server, replies) -> {
+            List<Command> own = Objects.requireNonNull(commands.get(server));
+            IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));
+        });
+    }
+
+    /** The same commands for each server. */
+    static Map<NodeAddress, List<Command>> each(Collection<NodeAddress> servers, Command... commands) {
+        Map<NodeAddress, List<Command>> all = new LinkedHashMap<>();
+        servers.forEach(server -> all.put(server, List.of(commands)));
+        return all;
+    }
+
+    static NodeReply required(NodeAddress server, Command command, NodeReply reply) {
+        if (reply instanceof NodeReply.Failure error) {
+            throw MigrationException.answered(server, command.name(), error);
+        }
+        return reply;
+    }
+
+    InfoReply info(NodeAddress server, String section) {
+        return InfoParser.parse(ask(server, Command.of("INFO", section)).text().orElse(""));
+    }
+
+    /** A parameter of the configuration; empty if the server does not tell it. */
+    OptionalLong parameter(NodeAddress server, String name) {
+        return tryAsk(server, Command.of("CONFIG", "GET", name)).items().stream()
+                .skip(1)
+                .flatMap(value -> value.text().stream())
+                .filter(value -> value.matches("[0-9]{1,18}"))
+                .mapToLong(Long::parseLong)
+                .findFirst();
+    }
+
+    /** The commands, between a SELECT of the database and one of database 0. */
+    static List<Command> in(int database, List<Command> commands) {
+        if (database == 0) {
+            return commands;
+        }
+        List<Command> all = new ArrayList<>(List.of(Command.select(database)));
+        all.addAll(commands);
+        all.add(Command.select(0));
+        return all;
+    }
+
+    /** The replies to the commands that were given to {@link #in}. */
+    static List<NodeReply> within(NodeAddress server, int database, List<NodeReply> replies) {
+        if (database == 0) {
+            return replies;
+        }
+        required(server, Command.select(database), replies.getFirst());
+        return replies.subList(1, replies.size() - 1);
+    }
+
+    /** Hands over all keys of a server in portions, each of one database, without the position keys. */
+    void scan(NodeAddress server, Consumer<List<Key>> portion) {
+        for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
+            String cursor = "0";
+            do {
+                Command scan = Command.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
+                List<NodeReply> replies = within(server, database, send(server, in(database, List.of(scan))));
+                List<NodeReply> parts =
+                        required(server, scan, replies.getFirst()).items();
+                cursor = parts.getFirst().text().orElse("0");
+                portion.accept(parts.getLast().texts().stream()
+                        .filter(name -> !PositionKeys.contains(name))
+                        .map(name -> Key.of(database, name))
+                        .toList());
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    /** Any thread may call this. The next command connects again. */
+    @Override
+    public void close() {
+        open.values().removeIf(connection -> {
+            connection.close();
+            return true;
+        });
+    }
+}

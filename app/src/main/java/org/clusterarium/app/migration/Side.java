@@ -1,0 +1,121 @@
+package org.clusterarium.app.migration;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.session.survey.Survey;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** One of the two deployments of a migration. Any thread may use it. */
+public final class Side {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final String name;
+    private final String way;
+    private final LettuceClusterGateway gateway;
+    private final Supplier<Optional<NodeAddress>> sentinels;
+    private final Set<NodeAddress> known = new LinkedHashSet<>();
+    private volatile Layout last = new Layout(false, List.of(), List.of());
+
+    /**
+     * @param way the SSH server behind which it is, or empty: the same address can be another server there
+     * @param gateway in mode OPERATE
+     * @param servers where they are reached
+     * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels
+     */
+    public Side(
+            String name,
+            String way,
+            LettuceClusterGateway gateway,
+            List<NodeAddress> servers,
+            Supplier<Optional<NodeAddress>> sentinels) {
+        this.name = name;
+        this.way = way;
+        this.gateway = gateway;
+        this.sentinels = sentinels;
+        known.addAll(servers);
+        gateway.patience(PATIENCE);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Asks all servers. Blocks. */
+    synchronized Layout look() {
+        long began = Pace.millis();
+        Layout layout = ask();
+        // a question fails at once if the server has closed the connection, as it does after each failover by Sentinels
+        last = layout.isComplete() || Pace.millis() - began > PATIENCE.toMillis() / 2 ? layout : ask();
+        return last;
+    }
+
+    private Layout ask() {
+        Optional<NodeAddress> named = sentinels.get().map(NodeAddress::withoutBus);
+        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.watcher(), gateway.routes())
+                .of(named.map(List::of).orElse(List.copyOf(known))));
+        if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
+            answers.removeAll(MemberViews.ofOthers(answers));
+        }
+        Layout layout = Layout.of(answers, named);
+        if (layout.isCluster() && layout.isComplete()) {
+            // a node that has left may join another cluster
+            known.clear();
+        }
+        known.addAll(layout.servers());
+        return layout;
+    }
+
+    /** The result of the last look. */
+    Layout last() {
+        return last;
+    }
+
+    /** @throws MigrationException if a slot has no master that answers */
+    Layout complete() {
+        Layout layout = look();
+        if (!layout.isComplete()) {
+            throw new MigrationException(Kind.NO_MASTER, name);
+        }
+        return layout;
+    }
+
+    /** By which a migration recognises the deployment when it is resumed. */
+    List<String> places() {
+        return last.servers().stream()
+                .map(server -> (way.isEmpty() ? "" : way + "/") + server.hostAndPort())
+                .toList();
+    }
+
+    /** @param purpose the command that the audit log gets */
+    ServerConnection connect(NodeAddress server, String purpose) {
+        try {
+            return gateway.forMigration(server, NodeCommand.of(purpose));
+        } catch (IOException e) {
+            throw lost(server, e);
+        }
+    }
+
+    static MigrationException lost(NodeAddress server, IOException failure) {
+        NodeReply why = ServerConnection.why(failure);
+        return why instanceof NodeReply.Failure refusal
+                        && Set.of("WRONGPASS", "NOAUTH").contains(refusal.code())
+                ? MigrationException.answered(server, "AUTH", refusal)
+                : new MigrationException(Kind.NO_ANSWER, server.hostAndPort(), why.complaint());
+    }
+}

@@ -1,0 +1,232 @@
+package org.clusterarium.app.migration;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.model.text.MalformedTextException;
+import org.clusterarium.model.text.RecordFile;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One stream on the disk: the snapshot of a source master, and the commands that it has sent since. The source never waits for the target, and commands can
+ * be replayed if the target loses them in a failover. One thread appends, and another one reads.
+ */
+public final class Spool {
+    private static final RecordFile<Head> FORMAT = Folders.format("Stream", Head.class);
+    private static final String LOG = "log-";
+    private static final long SEGMENT_BYTES = 16 << 20;
+    /** Of what the target has confirmed. Its replicas may not have that yet. */
+    private static final long KEPT_BYTES = 64 << 20;
+
+    private final int number;
+    private final Path folder;
+    /** The positions at which the files of commands begin. */
+    private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
+
+    private volatile Head head;
+    private volatile long end;
+    private volatile long confirmed;
+    private volatile Optional<NodeAddress> master = Optional.empty();
+    private final AtomicInteger connections = new AtomicInteger();
+    private @Nullable FileChannel appended;
+
+    /**
+     * What the files alone do not tell.
+     *
+     * @param offset the replication offset of the snapshot
+     * @param claimed the slots that the snapshot has completely
+     * @param snapshotBytes -1 while it arrives; 0 if the target had the same data anyway, after a switch
+     */
+    public record Head(String replicationId, long offset, SlotSet claimed, long snapshotBytes) {}
+
+    private Spool(Path folder, Head head) {
+        this.number = Integer.parseInt(folder.getFileName().toString());
+        this.folder = folder;
+        this.head = head;
+        this.end = Math.max(0, head.snapshotBytes());
+    }
+
+    /** @param folder whose name is the number of the stream */
+    static Spool create(Path folder, Head head) throws IOException {
+        Spool spool = new Spool(folder, head);
+        spool.save(head);
+        return spool;
+    }
+
+    /** Empty if the snapshot did not arrive completely, or a file is damaged. */
+    static Optional<Spool> open(Path folder) {
+        try {
+            Spool spool = new Spool(folder, Folders.read(FORMAT, folder.resolve("head")));
+            for (Path file : Folders.list(folder)) {
+                String name = file.getFileName().toString();
+                if (name.startsWith(LOG)) {
+                    long start = Long.parseLong(name.substring(LOG.length()));
+                    if (!spool.segments.isEmpty() && start != spool.end) {
+                        return Optional.empty();
+                    }
+                    spool.segments.add(start);
+                    spool.end = start + Files.size(file);
+                }
+            }
+            return Optional.of(spool).filter(Spool::hasSnapshot);
+        } catch (IOException | MalformedTextException | NumberFormatException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private void save(Head changed) throws IOException {
+        Folders.write(FORMAT, changed, folder.resolve("head"));
+        head = changed;
+    }
+
+    int number() {
+        return number;
+    }
+
+    Head head() {
+        return head;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Path snapshot() {
+        return folder.resolve("snapshot.rdb");
+    }
+
+    boolean hasSnapshot() {
+        return head.snapshotBytes() >= 0;
+    }
+
+    void snapshotArrived(long bytes) throws IOException {
+        end = bytes;
+        save(new Head(head.replicationId(), head.offset(), head.claimed(), bytes));
+    }
+
+    /** After a failover, the new master continues the same offsets under its own id. */
+    void continuedAs(String replicationId) throws IOException {
+        if (!replicationId.equals(head.replicationId())) {
+            save(new Head(replicationId, head.offset(), head.claimed(), head.snapshotBytes()));
+        }
+    }
+
+    /** The position that has this replication offset. */
+    long positionOf(long offset) {
+        return head.snapshotBytes() + offset - head.offset();
+    }
+
+    /** The replication offset of the last byte on the disk. */
+    long endOffset() {
+        return head.offset() + end - head.snapshotBytes();
+    }
+
+    long end() {
+        return end;
+    }
+
+    /** Up to here the target has answered all writes. */
+    long confirmed() {
+        return confirmed;
+    }
+
+    void confirmed(long position) {
+        confirmed = position;
+    }
+
+    /** Empty while no master sends this stream. */
+    Optional<NodeAddress> master() {
+        return master;
+    }
+
+    /** Changes before any byte of another connection is appended. */
+    int connections() {
+        return connections.get();
+    }
+
+    void connected(NodeAddress server) {
+        connections.incrementAndGet();
+        master = Optional.of(server);
+    }
+
+    void disconnected() {
+        try {
+            if (appended != null) {
+                appended.close();
+            }
+        } catch (IOException e) {
+            // all bytes were written before, and the next connection opens the file again
+        }
+        appended = null;
+        master = Optional.empty();
+        connections.incrementAndGet();
+    }
+
+    /** If the disk is full, the spool has as many of the bytes as {@link #end} says. */
+    void append(byte[] bytes, int length) throws IOException {
+        boolean isFull = segments.isEmpty() || end - segments.last() >= SEGMENT_BYTES;
+        if (appended == null || isFull) {
+            if (appended != null) {
+                appended.close();
+            }
+            long start = isFull ? end : segments.last();
+            appended = OwnerOnly.append(segment(start));
+            segments.add(start);
+        }
+        ByteBuffer rest = ByteBuffer.wrap(bytes, 0, length);
+        long written = end;
+        while (rest.hasRemaining()) {
+            written += appended.write(rest);
+            end = written;
+        }
+    }
+
+    private Path segment(long start) {
+        return folder.resolve(String.format(Locale.ROOT, "%s%019d", LOG, start));
+    }
+
+    /** Whether everything from the position on is still there. */
+    boolean has(long position) {
+        long first = segments.isEmpty() ? head.snapshotBytes() : segments.first();
+        boolean hasAll = first == head.snapshotBytes() && (first == 0 || Files.exists(snapshot()));
+        return position <= end && (hasAll || position >= first);
+    }
+
+    /** Reads commands from a position before {@link #end}. Returns the number of bytes. */
+    int read(long position, ByteBuffer into) throws IOException {
+        Long start = segments.floor(position);
+        if (start == null) {
+            throw new IOException("Position " + position + " is missing");
+        }
+        try (FileChannel file = FileChannel.open(segment(start))) {
+            int read = file.read(into, position - start);
+            if (read <= 0) {
+                throw new IOException(segment(start) + " is too short");
+            }
+            return read;
+        }
+    }
+
+    /** Deletes files that the target no longer needs. */
+    void trim() {
+        long needed = confirmed - KEPT_BYTES;
+        if (needed > head.snapshotBytes() && !segments.isEmpty()) {
+            Folders.delete(snapshot());
+            for (long start : segments.headSet(Objects.requireNonNullElse(segments.floor(needed), 0L))) {
+                segments.remove(start);
+                Folders.delete(segment(start));
+            }
+        }
+    }
+}

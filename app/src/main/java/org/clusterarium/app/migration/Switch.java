@@ -1,0 +1,205 @@
+package org.clusterarium.app.migration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the target the deployment that applications use. Until the record says so, every failure leaves the source as it was.
+ *
+ * <ol>
+ *   <li>The masters of the source pause writes. The pause ends by itself, also if this process dies.
+ *   <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
+ *   <li>The source becomes read-only.
+ *   <li>The replication offsets of the target are saved. The old deployment will follow from there, without a copy.
+ * </ol>
+ */
+final class Switch {
+    /** Leaves time for the other steps within one second. */
+    private static final long DRAIN_MILLIS = 600;
+
+    private static final long PAUSE_MILLIS = 3_000;
+    private static final Command UNPAUSE = Command.of("CLIENT", "UNPAUSE");
+
+    private final Direction direction;
+    private final WriteAccess source;
+    private final WriteAccess target;
+    private final MigrationFolder folder;
+    private final boolean stopsWrites;
+    private long beganMillis;
+
+    /** @param stopsWrites false if the user has stopped the applications instead */
+    Switch(Direction direction, WriteAccess source, WriteAccess target, MigrationFolder folder, boolean stopsWrites) {
+        this.direction = direction;
+        this.source = source;
+        this.target = target;
+        this.folder = folder;
+        this.stopsWrites = stopsWrites;
+    }
+
+    /**
+     * Returns when the record names the target as the deployment in use.
+     *
+     * @param canFollow whether the target accepts replicas
+     * @throws MigrationException if it has not switched
+     */
+    void run(String redirect, boolean canFollow) {
+        source.links().close();
+        target.links().close();
+        Layout from = source.side().complete();
+        requireSameTarget();
+        if (canFollow) {
+            direction.target().layout().addresses().forEach(this::createBacklog);
+        }
+        drain(PAUSE_MILLIS);
+        try {
+            if (stopsWrites) {
+                source.remember(from);
+            }
+            direction.progress().hurry(true);
+            beganMillis = Pace.millis();
+            if (stopsWrites) {
+                source.links()
+                        .change(Links.each(from.addresses(), Command.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
+                drain(DRAIN_MILLIS);
+                source.close(from);
+            }
+            if (!source.side().complete().processes().equals(from.processes())) {
+                throw new MigrationException(Kind.NO_MASTER, source.side().name());
+            }
+            // if this process was slow, the pause has ended before the source became read-only
+            drain(DRAIN_MILLIS);
+            requireSameTarget();
+            saveOffsets(canFollow);
+            folder.save(folder.record().switched(redirect));
+        } catch (RuntimeException e) {
+            giveUp(from);
+            throw e;
+        } finally {
+            direction.progress().hurry(false);
+        }
+    }
+
+    private void requireSameTarget() {
+        try {
+            direction.target().requireSameMasters();
+        } catch (MigrationException changed) {
+            direction.forget();
+            throw changed;
+        }
+    }
+
+    /** A master without replicas keeps no commands. It begins when a replica asks, even if that one leaves at once. */
+    private void createBacklog(NodeAddress master) {
+        BooleanSupplier isActive = () -> target.links()
+                        .info(master, "replication")
+                        .number("repl_backlog_active")
+                        .orElse(1)
+                == 1;
+        if (!isActive.getAsBoolean()) {
+            try (ServerConnection link = target.side().connect(master, "PSYNC")) {
+                Receiver.send(link, Command.of("REPLCONF", "capa", "eof"));
+                // a server refuses PSYNC while it has an answer to send
+                link.reply();
+                Receiver.send(link, Command.of("PSYNC", "?", -1));
+                for (long enough = Pace.millis() + PAUSE_MILLIS; !isActive.getAsBoolean() && Pace.millis() < enough; ) {
+                    Pace.sleep(1);
+                }
+            } catch (IOException e) {
+                throw Side.lost(master, e);
+            }
+        }
+    }
+
+    /** Until the target has everything that the source has now. */
+    private void drain(long mostMillis) {
+        long enough = Pace.millis() + mostMillis;
+        Optional<Streams.Goal> goal = direction.streams().goal(source.links());
+        while (goal.isPresent() && Pace.millis() < enough && direction.isInStep()) {
+            boolean hasMore = direction.work();
+            if (goal.get().isReached() && direction.isClean() && direction.isInStep()) {
+                return;
+            } else if (!hasMore) {
+                direction.streams().await(1);
+            }
+        }
+        throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+    }
+
+    private void saveOffsets(boolean canFollow) {
+        Path place = folder.streams(folder.record().switches() + 1);
+        Folders.delete(place);
+        Layout to = direction.target().layout();
+        for (Layout.Master master : canFollow ? to.masters() : List.<Layout.Master>of()) {
+            // a stream does not say which database is selected; after this write it is database 0
+            List<Command> commands = new ArrayList<>();
+            master.slots().stream()
+                    .limit(1)
+                    .forEach(slot -> commands.add(Command.of("HSET", PositionKeys.of(slot), "switch", Pace.millis())));
+            commands.add(Command.of("INFO", "replication"));
+            NodeReply reply =
+                    direction.target().links().send(master.address(), commands).getLast();
+            InfoReply info = InfoParser.parse(Links.required(master.address(), commands.getLast(), reply)
+                    .text()
+                    .orElse(""));
+            Spool.Head head = new Spool.Head(
+                    info.text("master_replid").orElse(""),
+                    info.number("master_repl_offset").orElse(0),
+                    to.stableAt(master.address()),
+                    0);
+            try {
+                Spool.create(place.resolve(Integer.toString(folder.nextStream())), head);
+            } catch (IOException e) {
+                throw Folders.failed(place, e);
+            }
+        }
+    }
+
+    private void giveUp(Layout from) {
+        try {
+            source.open();
+        } finally {
+            if (stopsWrites) {
+                from.addresses().forEach(master -> quietly(master, UNPAUSE));
+            }
+        }
+    }
+
+    /** Disconnects the clients of the old deployment, so that they look for the new one. Returns how long writes were paused. */
+    long release() {
+        long millis = Pace.millis() - beganMillis;
+        if (stopsWrites) {
+            for (NodeAddress server : source.side().last().servers()) {
+                quietly(
+                        server,
+                        Command.of("CLIENT", "KILL", "TYPE", "normal"),
+                        Command.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                        UNPAUSE);
+            }
+        }
+        return millis;
+    }
+
+    private void quietly(NodeAddress server, Command... commands) {
+        try {
+            source.links().change(Links.each(List.of(server), commands));
+        } catch (MigrationException e) {
+            // the pause ends by itself
+            LoggerFactory.getLogger(Switch.class).debug("{} was not released", server.hostAndPort(), e);
+        }
+    }
+}

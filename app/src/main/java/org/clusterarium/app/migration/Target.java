@@ -1,0 +1,288 @@
+package org.clusterarium.app.migration;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.Write;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/** The deployment that is written to. For one thread. All methods block, and throw a {@link MigrationException} if they cannot do all. */
+final class Target implements AutoCloseable {
+    private static final String CLIENT_NAME = "clusterarium-migration";
+    private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
+    private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
+    /** For a slot that is moving. After that the user is told. */
+    private static final long PATIENCE_MILLIS = 5_000;
+
+    private static final long RETRY_MILLIS = 20;
+    private static final long USUAL_BULK_BYTES = 512 << 20;
+
+    private final Side side;
+    private final Links links;
+    private final Risks risks;
+    private final Progress progress;
+    private Layout layout;
+    private long longestWord = USUAL_BULK_BYTES;
+
+    /** Throws unless the user has accepted the risk. */
+    interface Risks {
+        void require(Kind risk, Object... facts);
+    }
+
+    /** @param login what a connection sends to be allowed to write */
+    Target(Side side, Supplier<List<Command>> login, Risks risks, Progress progress) {
+        this.side = side;
+        this.risks = risks;
+        this.progress = progress;
+        this.layout = side.last();
+        this.links = new Links(
+                side,
+                "RESTORE",
+                () -> Stream.concat(login.get().stream(), Stream.of(Command.of("CLIENT", "SETNAME", CLIENT_NAME)))
+                        .toList());
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /** Finds the masters, and closes earlier connections there: their writes must not arrive after the positions were read. */
+    void connect() {
+        links.close();
+        layout = side.complete();
+        // a value is in memory several times while it is converted
+        longestWord = Runtime.getRuntime().maxMemory() / 6;
+        for (NodeAddress master : layout.addresses()) {
+            Matcher earlier = OWN_CLIENT.matcher(links.tryAsk(master, Command.of("CLIENT", "LIST", "TYPE", "normal"))
+                    .text()
+                    .orElse(""));
+            while (earlier.find()) {
+                links.tryAsk(master, Command.of("CLIENT", "KILL", "ID", earlier.group(1)));
+            }
+            for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
+                longestWord =
+                        Math.min(longestWord, links.parameter(master, limit).orElse(USUAL_BULK_BYTES));
+            }
+        }
+    }
+
+    /** @throws MigrationException if a master has failed over or restarted since {@link #connect}: it may have lost writes */
+    void requireSameMasters() {
+        Layout now = side.complete();
+        if (!now.processes().equals(layout.processes())) {
+            throw new MigrationException(Kind.NO_MASTER, side.name());
+        }
+        layout = now;
+    }
+
+    /** @throws MigrationException if the target, or this program, cannot take so many bytes at once */
+    void requireRoom(byte[] key, long bytes) {
+        if (bytes > longestWord) {
+            throw new MigrationException(Kind.VALUE_TOO_LARGE, KeyName.of(key), bytes, longestWord);
+        }
+    }
+
+    /** The answers to HGETALL of the position keys of the first slots. */
+    List<NodeReply> positions(int slots) {
+        NodeReply[] stored = new NodeReply[slots];
+        List<Transaction> questions = IntStream.range(0, slots)
+                .mapToObj(slot -> new Transaction(
+                        slot, List.of(new Write(0, Command.of("HGETALL", PositionKeys.of(slot)), List.of()))))
+                .toList();
+        run(questions, false, (question, replies) -> stored[question.slot()] = replies.getFirst());
+        return List.of(stored);
+    }
+
+    /**
+     * Runs transactions.
+     *
+     * @param failed hears of each key that is not as it should be afterwards
+     */
+    void apply(List<Transaction> transactions, Consumer<Key> failed) {
+        run(transactions, true, (transaction, replies) -> {
+            List<Write> framed = transaction.withFrame();
+            List<NodeReply> results = replies.getLast().items();
+            for (int i = 0; i < results.size(); i++) {
+                Write write = framed.get(i + 1);
+                if (write.keys().isEmpty()) {
+                    requireWritten(transaction, write.command(), results.get(i));
+                } else if (results.get(i) instanceof NodeReply.Failure || write.hasMissedItsKey(results.get(i))) {
+                    write.keys().forEach(failed);
+                }
+            }
+        });
+    }
+
+    /**
+     * Writes values without a transaction.
+     *
+     * @param keys each with commands that can be repeated, all in the same database
+     */
+    void write(List<Transaction> keys) {
+        run(keys, false, (key, replies) -> {});
+    }
+
+    private void requireWritten(Transaction part, Command command, NodeReply reply) {
+        if (reply instanceof NodeReply.Failure error) {
+            boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
+            if (!isUnknown || !PortableValue.isOfModule(command.word(3))) {
+                throw MigrationException.answered(masterOf(part), command.name(), error);
+            }
+            risks.require(Kind.MODULES, side.name(), KeyName.of(command.word(1)));
+        }
+    }
+
+    private NodeAddress masterOf(Transaction part) {
+        return layout.masterOf(part.slot()).orElseThrow().address();
+    }
+
+    /** Repeats what the target has refused for the moment, as long as no master has changed. */
+    private void run(List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
+        long enough = Pace.millis() + PATIENCE_MILLIS;
+        List<Transaction> left = parts;
+        while (!left.isEmpty()) {
+            Map<Transaction, MigrationException> refused = once(left, isAtomic, done);
+            left = left.stream().filter(refused::containsKey).toList();
+            if (!left.isEmpty()) {
+                MigrationException why = Objects.requireNonNull(refused.get(left.getFirst()));
+                if (progress.isStopping()
+                        || progress.isHurried() && Pace.millis() > enough - PATIENCE_MILLIS + RETRY_MILLIS) {
+                    throw why;
+                }
+                progress.waitsFor(Pace.millis() > enough ? Optional.of(why.notice()) : Optional.empty());
+                Pace.sleep(Pace.millis() > enough ? PATIENCE_MILLIS / Byte.SIZE : RETRY_MILLIS);
+                requireSameMasters();
+            }
+        }
+    }
+
+    private Map<Transaction, MigrationException> once(
+            List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
+        int database = isAtomic ? 0 : parts.getFirst().writes().getFirst().database();
+        Map<NodeAddress, List<Transaction>> byMaster = parts.stream().collect(Collectors.groupingBy(this::masterOf));
+        Map<NodeAddress, List<Command>> commands = new HashMap<>();
+        byMaster.forEach((master, own) -> commands.put(master, Links.in(database, commands(own, isAtomic))));
+        Map<Transaction, MigrationException> refused = new IdentityHashMap<>();
+        links.exchange(commands).forEach((master, framed) -> {
+            List<NodeReply> replies = Links.within(master, database, framed);
+            int at = 0;
+            for (Transaction part : Objects.requireNonNull(byMaster.get(master))) {
+                List<Write> writes = isAtomic ? part.withFrame() : part.writes();
+                List<NodeReply> own = replies.subList(at, at + writes.size());
+                at += writes.size();
+                refusal(part, writes, own, isAtomic)
+                        .ifPresentOrElse(why -> refused.put(part, why), () -> done.accept(part, own));
+            }
+        });
+        return refused;
+    }
+
+    private List<Command> commands(List<Transaction> parts, boolean isAtomic) {
+        List<Command> commands = new ArrayList<>();
+        long bytes = 0;
+        for (Transaction part : parts) {
+            for (Write write : isAtomic ? part.withFrame() : part.writes()) {
+                Command command = write.command();
+                for (int i = 1; i < command.size(); i++) {
+                    requireRoom(command.word(1), command.word(i).length);
+                    bytes += command.word(i).length;
+                }
+                commands.add(command);
+            }
+        }
+        progress.wrote(bytes);
+        return commands;
+    }
+
+    /** Why the part must be sent again; empty if it was run. */
+    private Optional<MigrationException> refusal(
+            Transaction part, List<Write> writes, List<NodeReply> replies, boolean isAtomic) {
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i) instanceof NodeReply.Failure error) {
+                Write write = writes.get(i);
+                NodeReply.Failure cause = new NodeReply.Failure(error.message().replace(ABORTED, ""));
+                MigrationException why = MigrationException.answered(
+                        masterOf(part), write.command().name(), cause);
+                if (why.mayPass() && (!isAtomic || i > 0)) {
+                    return Optional.of(why);
+                } else if (isAtomic
+                        && why.notice().kind() == Kind.REFUSED
+                        && !write.keys().isEmpty()) {
+                    throw new UnknownCommandException(write.command().name());
+                } else if (isAtomic) {
+                    throw why;
+                }
+                requireWritten(part, write.command(), error);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Hands over all keys of the slots in portions. */
+    void scan(SlotSet slots, Consumer<List<Key>> portion) {
+        for (Layout.Master master : layout.masters()) {
+            if (!master.slots().and(slots).isEmpty()) {
+                links.scan(
+                        master.address(),
+                        keys -> portion.accept(keys.stream()
+                                .filter(key -> slots.contains(key.slot()))
+                                .toList()));
+            }
+        }
+    }
+
+    /** @param keys all in the same database */
+    void delete(List<Key> keys) {
+        write(keys.stream()
+                .map(key -> new Transaction(
+                        key.slot(), List.of(new Write(key.database(), Command.of("UNLINK", key), List.of()))))
+                .toList());
+    }
+
+    void deletePositions() {
+        delete(IntStream.range(0, HashSlot.COUNT).mapToObj(PositionKeys::of).toList());
+    }
+
+    @Override
+    public void close() {
+        links.close();
+    }
+
+    /** The target does not know a command of the source in this form. Nothing of its transaction was run. */
+    static final class UnknownCommandException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** @param name of the command, which is the message */
+        UnknownCommandException(String name) {
+            super(name);
+        }
+    }
+}

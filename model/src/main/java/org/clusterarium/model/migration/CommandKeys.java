@@ -1,0 +1,122 @@
+package org.clusterarium.model.migration;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.KeyPlaces;
+
+/** Which keys a command of the source changes, and whether the target knows the command. */
+public final class CommandKeys {
+    private static final int FLAGS = 2;
+    private static final int FIRST = 3;
+    private static final int LAST = 4;
+    private static final int STEP = 5;
+
+    private final Map<String, Range> ranges = new HashMap<>();
+    private final KeyPlaces places;
+    private final Set<String> ofTarget = new HashSet<>();
+
+    /** @param last counts from the end if it is negative */
+    private record Range(int first, int last, int step) {}
+
+    /** Takes the answers of both sides to COMMAND. */
+    public CommandKeys(NodeReply source, NodeReply target) {
+        places = KeyPlaces.parse(source);
+        for (NodeReply command : source.items()) {
+            List<NodeReply> fields = command.items();
+            boolean isMovable = fields.size() <= STEP
+                    || fields.get(FLAGS).items().stream().anyMatch(NodeReply.Text.of("movablekeys")::equals);
+            if (!isMovable && number(fields, FIRST) > 0 && number(fields, STEP) > 0) {
+                ranges.put(name(command), new Range(number(fields, FIRST), number(fields, LAST), number(fields, STEP)));
+            }
+        }
+        target.items().forEach(command -> ofTarget.add(name(command)));
+    }
+
+    private static String name(NodeReply command) {
+        return command.items().stream()
+                .findFirst()
+                .flatMap(NodeReply::name)
+                .orElse("")
+                .toUpperCase(Locale.ROOT);
+    }
+
+    private static int number(List<NodeReply> fields, int position) {
+        return fields.get(position) instanceof NodeReply.Whole whole ? (int) whole.value() : 0;
+    }
+
+    /** Whether the target can run it. */
+    boolean isKnown(String name) {
+        return ofTarget.contains(name);
+    }
+
+    /** The target has refused the command, for example because of an option that is too new. */
+    public void refused(String name) {
+        ofTarget.remove(name);
+    }
+
+    /** The keys that it reads or writes; none for commands such as FLUSHALL. */
+    public List<Key> of(int database, Command command) {
+        String name = command.name();
+        Range range = ranges.get(name);
+        List<Key> keys = new ArrayList<>(2);
+        if (range == null) {
+            List<String> words =
+                    IntStream.range(0, command.size()).mapToObj(command::text).toList();
+            Set<Integer> found = new TreeSet<>(places.in(name, words));
+            found.addAll(places.in(name + " " + command.text(1), words));
+            if (name.equals("SORT")) {
+                found.addAll(after(command, "STORE"));
+            }
+            found.forEach(position -> keys.add(Key.of(database, command.word(position))));
+            return keys;
+        }
+        int last = range.last() < 0 ? command.size() + range.last() : Math.min(range.last(), command.size() - 1);
+        for (int position = range.first(); position <= last; position += range.step()) {
+            keys.add(Key.of(database, command.word(position)));
+        }
+        if (name.equals("MOVE")) {
+            keys.add(Key.of(Integer.parseInt(command.text(2)), command.word(1)));
+        } else if (name.equals("COPY")) {
+            after(command, "DB")
+                    .forEach(position -> keys.add(Key.of(Integer.parseInt(command.text(position)), command.word(2))));
+        }
+        return keys;
+    }
+
+    /** Positions of the words that follow an option. */
+    private static List<Integer> after(Command command, String option) {
+        int firstOption = command.name().equals("COPY") ? 3 : 2;
+        return IntStream.range(firstOption, command.size() - 1)
+                .filter(position -> command.text(position).equalsIgnoreCase(option))
+                .mapToObj(position -> position + 1)
+                .toList();
+    }
+
+    /** One command for each key, where that has the same effect; otherwise the command itself. */
+    static List<Command> split(Command command) {
+        List<Command> parts = new ArrayList<>();
+        switch (command.name()) {
+            case "DEL", "UNLINK" -> {
+                for (int i = 1; i < command.size(); i++) {
+                    parts.add(Command.of("UNLINK", command.word(i)));
+                }
+            }
+            // a master only passes MSETNX on if it has set all keys
+            case "MSET", "MSETNX" -> {
+                for (int i = 1; i + 1 < command.size(); i += 2) {
+                    parts.add(Command.of("SET", command.word(i), command.word(i + 1)));
+                }
+            }
+            default -> parts.add(command);
+        }
+        return parts;
+    }
+}

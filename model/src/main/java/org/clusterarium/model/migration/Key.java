@@ -1,0 +1,29 @@
+package org.clusterarium.model.migration;
+
+import java.nio.charset.StandardCharsets;
+import org.clusterarium.model.key.KeyId;
+import org.clusterarium.model.topology.HashSlot;
+
+/**
+ * A key of a database.
+ *
+ * @param name its bytes, one character for each (ISO 8859-1), so that millions can be compared fast
+ */
+public record Key(int database, String name) {
+    public static Key of(int database, byte[] name) {
+        return new Key(database, new String(name, StandardCharsets.ISO_8859_1));
+    }
+
+    public byte[] bytes() {
+        return name.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    public int slot() {
+        return HashSlot.of(bytes());
+    }
+
+    /** As a person can read it. */
+    public KeyId id() {
+        return KeyId.of(bytes(), database);
+    }
+}

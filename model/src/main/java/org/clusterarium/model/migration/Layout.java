@@ -1,0 +1,122 @@
+package org.clusterarium.model.migration;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.OpenSlot;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Where the keys of one side of a migration are now. A master outside a cluster has all slots.
+ *
+ * @param masters that answered, with slots or with slots on their way to them
+ * @param servers masters and replicas that answered
+ */
+public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> servers) {
+    /**
+     * @param address where it is reached
+     * @param runId of its process: a server that was started again may have lost writes
+     * @param open slots that are moving from or to it
+     * @param histories its replication id, and the one before its last failover
+     */
+    public record Master(NodeAddress address, String runId, SlotSet slots, SlotSet open, Set<String> histories) {}
+
+    /**
+     * From what the servers say about themselves.
+     *
+     * @param named the master that Sentinels name; empty without Sentinels
+     */
+    public static Layout of(List<NodeObservation> answers, Optional<NodeAddress> named) {
+        List<NodeAddress> servers =
+                answers.stream().map(answer -> answer.address().withoutBus()).toList();
+        boolean isCluster = answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS));
+        List<NodeObservation> claiming =
+                answers.stream().filter(answer -> answer.info().master()).toList();
+        if (isCluster) {
+            return new Layout(true, ofCluster(claiming), servers);
+        }
+        List<Master> masters = claiming.stream()
+                .filter(answer ->
+                        named.map(answer.address().withoutBus()::equals).orElse(true))
+                .map(answer -> master(answer, SlotSet.ALL, SlotSet.EMPTY))
+                .toList();
+        return new Layout(false, masters.size() == 1 ? masters : List.of(), servers);
+    }
+
+    /** Of two masters that claim a slot, the one with the higher config epoch has it. */
+    private static List<Master> ofCluster(List<NodeObservation> claiming) {
+        Map<NodeObservation, ClusterNode> selves = new LinkedHashMap<>();
+        claiming.forEach(answer -> answer.view().myself().ifPresent(self -> selves.put(answer, self)));
+        List<Map.Entry<NodeObservation, ClusterNode>> newestFirst = new ArrayList<>(selves.entrySet());
+        newestFirst.sort(Comparator.comparingLong(entry -> -entry.getValue().configEpoch()));
+        List<Master> masters = new ArrayList<>();
+        SlotSet free = SlotSet.ALL;
+        for (Map.Entry<NodeObservation, ClusterNode> entry : newestFirst) {
+            SlotSet slots = entry.getValue().slots().and(free);
+            SlotSet open = SlotSet.ofSlots(
+                    entry.getValue().openSlots().stream().map(OpenSlot::slot).toList());
+            free = free.minus(slots);
+            if (!slots.isEmpty() || !open.isEmpty()) {
+                masters.add(master(entry.getKey(), slots, open));
+            }
+        }
+        return masters;
+    }
+
+    private static Master master(NodeObservation answer, SlotSet slots, SlotSet open) {
+        return new Master(
+                answer.address().withoutBus(),
+                answer.runId(),
+                slots,
+                open,
+                answer.info().histories());
+    }
+
+    /** Slots without a master that answers. */
+    public SlotSet missing() {
+        return masters.stream().map(Master::slots).reduce(SlotSet.ALL, SlotSet::minus);
+    }
+
+    public boolean isComplete() {
+        return missing().isEmpty();
+    }
+
+    public Optional<Master> masterOf(int slot) {
+        for (Master master : masters) {
+            if (master.slots().contains(slot)) {
+                return Optional.of(master);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Optional<Master> masterAt(NodeAddress address) {
+        return masters.stream()
+                .filter(master -> master.address().equals(address))
+                .findFirst();
+    }
+
+    /** The slots of the master there that are not moving. */
+    public SlotSet stableAt(NodeAddress address) {
+        SlotSet owned = masterAt(address).map(Master::slots).orElse(SlotSet.EMPTY);
+        return masters.stream().map(Master::open).reduce(owned, SlotSet::minus);
+    }
+
+    public List<NodeAddress> addresses() {
+        return masters.stream().map(Master::address).toList();
+    }
+
+    /** Changes with every failover or restart of a master. */
+    public Set<String> processes() {
+        return masters.stream().map(Master::runId).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,53 @@
+package org.clusterarium.model.migration;
+
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** A migration cannot go on. The level of the notice says whether that passes by itself. */
+public final class MigrationException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Notice notice;
+
+    public MigrationException(Notice.Kind kind, Object... facts) {
+        this(Notice.of(kind, facts));
+    }
+
+    public MigrationException(Notice notice) {
+        super(notice.kind() + " " + notice.facts());
+        this.notice = notice;
+    }
+
+    /** For an error that a server has answered to a command. */
+    public static MigrationException answered(NodeAddress server, String command, NodeReply.Failure error) {
+        String place = server.hostAndPort();
+        return switch (error.code()) {
+            case "OOM" -> new MigrationException(Notice.Kind.OUT_OF_MEMORY, place);
+            case "NOPERM" -> new MigrationException(Notice.Kind.NOT_PERMITTED, place, command);
+            case "NOAUTH", "WRONGPASS" -> new MigrationException(Notice.Kind.LOGIN_REFUSED, place, error.message());
+            case "MOVED",
+                    "ASK",
+                    "TRYAGAIN",
+                    "CLUSTERDOWN",
+                    "READONLY",
+                    "LOADING",
+                    "BUSY",
+                    "MASTERDOWN",
+                    "MISCONF",
+                    "NOREPLICAS",
+                    "NOMASTERLINK",
+                    "REDIRECT",
+                    "UNBLOCKED" -> new MigrationException(Notice.Kind.NOT_NOW, place, error.message());
+            default -> new MigrationException(Notice.Kind.REFUSED, place, command, error.message());
+        };
+    }
+
+    public Notice notice() {
+        return notice;
+    }
+
+    /** Whether trying again can help. */
+    public boolean mayPass() {
+        return notice.kind().level() == Notice.Level.WAIT;
+    }
+}

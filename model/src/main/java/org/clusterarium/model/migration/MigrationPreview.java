@@ -1,0 +1,144 @@
+package org.clusterarium.model.migration;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.topology.HashSlot;
+
+/**
+ * What a migration will do, before it does anything.
+ *
+ * @param isResumed whether it has begun earlier
+ * @param notices the worst first
+ */
+public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, List<Notice> notices) {
+    /** Low figures of the benchmark, on two cores. */
+    private static final long KEYS_PER_SECOND = 100_000;
+
+    private static final long SCANNED_KEYS_PER_SECOND = 15_000;
+    private static final long BYTES_PER_SECOND = 50L << 20;
+    private static final long SMALL_BACKLOG = 16L << 20;
+    /** A position key with its name, as Redis 7.0 stores it. */
+    private static final long BYTES_PER_SLOT = 160;
+
+    public static MigrationPreview of(Inventory from, Inventory to, boolean isResumed) {
+        List<Notice> notices = new ArrayList<>();
+        if (!Collections.disjoint(from.layout().processes(), to.layout().processes())) {
+            notices.add(Notice.of(Kind.SAME_DEPLOYMENT));
+        } else if (!isResumed && to.allKeys() > 0) {
+            notices.add(Notice.of(Kind.TARGET_NOT_EMPTY, to.name(), to.allKeys()));
+        }
+        for (Inventory side : List.of(from, to)) {
+            if (side.versions().stream().anyMatch(version -> !version.isAtLeast(7, 0))) {
+                notices.add(Notice.of(Kind.TOO_OLD, side.name(), side.products()));
+            }
+        }
+        memory(from, to, notices);
+        content(from, to, notices);
+        replication(from, notices);
+        notices.sort(
+                Comparator.comparing((Notice notice) -> notice.kind().level()).reversed());
+        return new MigrationPreview(from, to, isResumed, notices);
+    }
+
+    /** Assumes that the data spread evenly over the slots. */
+    private static void memory(Inventory from, Inventory to, List<Notice> notices) {
+        boolean hasSlots = from.layout().isCluster() || to.layout().isCluster();
+        for (Inventory.Memory master : to.memory()) {
+            long needed = master.usedBytes()
+                    - master.dataBytes()
+                    + from.dataBytes() * master.slots() / HashSlot.COUNT
+                    + (hasSlots ? BYTES_PER_SLOT * master.slots() : 0);
+            if (master.mostBytes() > 0 && needed > master.mostBytes()) {
+                notices.add(Notice.of(Kind.LOW_MEMORY, master.server(), needed, master.mostBytes()));
+                return;
+            }
+        }
+        if (to.memory().stream().anyMatch(master -> master.evicts() && master.mostBytes() > 0)) {
+            notices.add(Notice.of(Kind.TARGET_EVICTS, to.name()));
+        }
+    }
+
+    private static void content(Inventory from, Inventory to, List<Notice> notices) {
+        SortedMap<Integer, Long> beyond = from.keys().tailMap(to.databases());
+        if (!beyond.isEmpty()) {
+            notices.add(Notice.of(Kind.DATABASES, to.name(), missing(beyond.keySet(), Set.of())));
+        }
+        if (!to.modules().containsAll(from.modules())) {
+            notices.add(Notice.of(Kind.MODULES_MISSING, to.name(), missing(from.modules(), to.modules())));
+        }
+        if (from.expiringHashes() > 0 && !to.hasFieldExpiry()) {
+            notices.add(Notice.of(Kind.FIELD_EXPIRY, to.name()));
+        }
+        if (!to.users().isEmpty() && !to.users().containsAll(from.users())) {
+            notices.add(Notice.of(Kind.USERS_MISSING, to.name(), missing(from.users(), to.users())));
+        }
+        if (to.layout().isCluster() && !from.layout().isCluster()) {
+            notices.add(Notice.of(Kind.BECOMES_CLUSTER));
+        }
+        if (to.hasFieldExpiry() && !from.hasFieldExpiry()) {
+            notices.add(Notice.of(Kind.WAY_BACK_FIELD_EXPIRY, from.name()));
+        }
+        if (to.databases() > from.databases()) {
+            notices.add(Notice.of(Kind.WAY_BACK_DATABASES, from.name(), from.databases()));
+        }
+        if (!from.modules().containsAll(to.modules())) {
+            notices.add(Notice.of(Kind.WAY_BACK_MODULES, from.name(), missing(to.modules(), from.modules())));
+        }
+    }
+
+    private static String missing(Set<?> all, Set<?> present) {
+        return all.stream()
+                .filter(one -> !present.contains(one))
+                .sorted()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static void replication(Inventory from, List<Notice> notices) {
+        if (from.refusedReplication().isPresent()) {
+            notices.add(Notice.of(
+                    Kind.NO_REPLICATION, from.name(), from.refusedReplication().get()));
+            return;
+        }
+        if (from.backlogBytes() > 0 && from.backlogBytes() < SMALL_BACKLOG) {
+            notices.add(Notice.of(Kind.SHORT_BACKLOG, from.name(), from.backlogBytes()));
+        }
+        if (from.isCountingReplicas()) {
+            notices.add(Notice.of(Kind.COUNTS_AS_REPLICA, from.name()));
+        }
+    }
+
+    /** What keeps the migration from starting. */
+    public List<Notice> obstacles(Set<Kind> accepted) {
+        return notices.stream()
+                .filter(notice ->
+                        notice.kind().level().compareTo(Notice.Level.RISK) >= 0 && !accepted.contains(notice.kind()))
+                .toList();
+    }
+
+    /** Why the program cannot stop the writes of the applications in a switch; empty if it can. */
+    public Optional<Notice> switchRisk() {
+        return from.refusedReplication()
+                .map(why -> "PSYNC")
+                .or(from::refusedSwitch)
+                .map(command -> Notice.of(Kind.WRITES_NOT_STOPPED, from.name(), command));
+    }
+
+    /**
+     * About how long the copy and the first comparison take.
+     *
+     * @param keysPerSecond the user's limit; 0 for none
+     */
+    public long expectedMillis(long keysPerSecond) {
+        long usual = from.refusedReplication().isPresent() ? SCANNED_KEYS_PER_SECOND : KEYS_PER_SECOND;
+        long rate = keysPerSecond == 0 ? usual : Math.min(usual, keysPerSecond);
+        return 2_000 * from.allKeys() / rate + 2_000 * from.dataBytes() / BYTES_PER_SECOND + 1_000;
+    }
+}

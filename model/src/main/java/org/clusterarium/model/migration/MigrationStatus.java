@@ -1,0 +1,72 @@
+package org.clusterarium.model.migration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.key.KeyId;
+
+/**
+ * How a migration is doing.
+ *
+ * @param from name of the deployment that applications use
+ * @param to name of the deployment that follows it
+ * @param copiedKeys from snapshots and by reading single keys, since this process began
+ * @param sourceKeys at the last count
+ * @param writtenBytes to the target, since this process began
+ * @param delayBytes that the source has sent and the target does not have yet
+ * @param delayMillis since the target last had everything that the source had sent
+ * @param keysPerSecond the limit for copying and comparing; 0 for none
+ * @param trouble what it waits for, or why it has ended
+ * @param notes what happened on the way, the oldest first
+ * @param switches how often the applications have changed sides
+ * @param pauseMillis how long writes were paused in the last switch
+ */
+public record MigrationStatus(
+        String from,
+        String to,
+        Phase phase,
+        long copiedKeys,
+        long sourceKeys,
+        long writtenBytes,
+        long delayBytes,
+        long delayMillis,
+        long keysPerSecond,
+        Comparison comparison,
+        Optional<Notice> trouble,
+        List<Notice> notes,
+        int switches,
+        OptionalLong pauseMillis) {
+
+    /** In the usual order. */
+    public enum Phase {
+        CONNECTING,
+        COPYING,
+        COMPARING,
+        /** Everything was compared. A switch can begin. */
+        FOLLOWING,
+        SWITCHING,
+        PAUSED,
+        STOPPED,
+        FAILED
+    }
+
+    /**
+     * The running comparison, or the last one.
+     *
+     * @param keys compared so far
+     * @param differences found and repaired since this process began
+     * @param examples the first of them
+     */
+    public record Comparison(long keys, long differences, List<Difference> examples) {}
+
+    /** A key that was not the same on both sides, although no client had changed it. */
+    public record Difference(KeyId key, Kind kind) {
+        /** As seen from the target. */
+        public enum Kind {
+            MISSING,
+            EXTRA,
+            VALUE,
+            EXPIRY
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.clusterarium.model.migration;
+
+import java.util.List;
+
+/**
+ * Something that a migration tells the user, as a code with facts. Views word it.
+ *
+ * @param facts texts and numbers, in the order in which the sentence names them
+ */
+public record Notice(Kind kind, List<Object> facts) {
+    public static Notice of(Kind kind, Object... facts) {
+        return new Notice(kind, List.of(facts));
+    }
+
+    /** What follows from a notice. */
+    public enum Level {
+        /** It is good to know. */
+        NOTE,
+        /** The migration waits until it has passed. */
+        WAIT,
+        /** Data can be lost. The user must accept that explicitly. */
+        RISK,
+        /** The migration cannot start or continue. */
+        REFUSAL
+    }
+
+    /** The facts of each are in its sentence, in {@code Migration.properties}. */
+    public enum Kind {
+        NO_REPLICATION(Level.NOTE),
+        USERS_MISSING(Level.NOTE),
+        SHORT_BACKLOG(Level.NOTE),
+        COUNTS_AS_REPLICA(Level.NOTE),
+        TARGET_EVICTS(Level.NOTE),
+        BECOMES_CLUSTER(Level.NOTE),
+        MODULES_MISSING(Level.NOTE),
+        WAY_BACK_FIELD_EXPIRY(Level.NOTE),
+        WAY_BACK_DATABASES(Level.NOTE),
+        WAY_BACK_MODULES(Level.NOTE),
+        FULL_COPY(Level.NOTE),
+        TARGET_LOST_WRITES(Level.NOTE),
+        SPOOL_DAMAGED(Level.NOTE),
+        STILL_READ_ONLY(Level.NOTE),
+
+        NO_ANSWER(Level.WAIT),
+        NO_MASTER(Level.WAIT),
+        NOT_NOW(Level.WAIT),
+        DISK(Level.WAIT),
+        SWITCH_POSTPONED(Level.WAIT),
+
+        TARGET_NOT_EMPTY(Level.RISK),
+        LOW_MEMORY(Level.RISK),
+        DATABASES(Level.RISK),
+        MODULES(Level.RISK),
+        FIELD_EXPIRY(Level.RISK),
+        SOURCE_EMPTY(Level.RISK),
+        WRITES_NOT_STOPPED(Level.RISK),
+
+        SAME_DEPLOYMENT(Level.REFUSAL),
+        TOO_OLD(Level.REFUSAL),
+        NOT_PERMITTED(Level.REFUSAL),
+        LOGIN_REFUSED(Level.REFUSAL),
+        OUT_OF_MEMORY(Level.REFUSAL),
+        VALUE_TOO_LARGE(Level.REFUSAL),
+        VALUE_NOT_READ(Level.REFUSAL),
+        REFUSED(Level.REFUSAL),
+        IN_USE(Level.REFUSAL),
+        ALREADY_BEGUN(Level.REFUSAL),
+        NOT_BEGUN(Level.REFUSAL),
+        FAILED(Level.REFUSAL),
+        STILL_WRITTEN(Level.REFUSAL),
+        SWITCH_FAILED(Level.REFUSAL),
+        REDIRECT_FAILED(Level.REFUSAL);
+
+        private final Level level;
+
+        Kind(Level level) {
+            this.level = level;
+        }
+
+        public Level level() {
+            return level;
+        }
+    }
+}

@@ -1,0 +1,290 @@
+package org.clusterarium.model.migration;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Decides what the target gets for each command of the source. A <i>stream</i> is what one source master sends: a snapshot, then its commands.
+ *
+ * <p>Usually the target gets the same command, in a transaction with its position. Some commands cannot be replayed: the target does not know them, their
+ * keys are in several slots, or their slot is moving between two source masters. Their keys become <i>stale</i>. The caller reads a stale key from the
+ * source, and calls {@link #copied}. That value is ahead of the stream, so the key ignores commands until the stream has caught up.
+ *
+ * <p>Not for several threads.
+ */
+public final class Replay {
+    /** Stands for a source that sends no commands. */
+    public static final int NO_STREAM = 0;
+
+    /** They bring values in the format of the source, or read keys that they do not name. */
+    private static final Set<String> NEVER_REPLAYED = Set.of("RESTORE", "RESTORE-ASKING", "SORT", "MOVE", "COPY");
+
+    private final List<SlotState> slots = new ArrayList<>();
+    private final CommandKeys commands;
+    private final boolean isSourceCluster;
+    private final BitSet changed = new BitSet();
+    private final Set<Key> stale = new LinkedHashSet<>();
+    private final Map<Key, Ahead> ahead = new HashMap<>();
+
+    /** The value in the target is that of this position. */
+    private record Ahead(int stream, long position) {}
+
+    /**
+     * @param stored the answers to HGETALL of the position keys: of all slots if either side is a cluster, otherwise only of slot 0
+     */
+    public Replay(List<NodeReply> stored, CommandKeys commands, boolean isSourceCluster) {
+        this.commands = commands;
+        this.isSourceCluster = isSourceCluster;
+        for (NodeReply fields : stored) {
+            slots.add(new SlotState(slots.size(), fields));
+            stale.addAll(slots.getLast().marked());
+        }
+    }
+
+    private int slotOf(Key key) {
+        return slots.size() == 1 ? 0 : key.slot();
+    }
+
+    private SlotState changing(int slot) {
+        changed.set(slot);
+        return slots.get(slot);
+    }
+
+    private IntStream among(SlotSet some) {
+        return some.stream().filter(slot -> slot < slots.size());
+    }
+
+    /**
+     * Where the stream must be read from, so that no slot misses a write.
+     *
+     * @param claimed slots of its snapshot
+     * @param shards the slots of each master of the target: one of them may have lost its last writes in a failover
+     */
+    public Position resumeAt(int stream, SlotSet claimed, List<SlotSet> shards) {
+        Comparator<Position> order = Comparator.comparingLong(Position::bytes);
+        if (among(claimed).anyMatch(slot -> slots.get(slot).applied(stream) < 0)) {
+            return Position.START;
+        }
+        return shards.stream()
+                .flatMap(
+                        shard -> among(shard)
+                                .mapToObj(slots::get)
+                                .flatMap(slot -> slot.checkpoint(stream).stream())
+                                .max(order)
+                                .stream())
+                .min(order)
+                .orElse(Position.START);
+    }
+
+    /** Records that all slots of a master of the target have the stream up to here. Only for a position whose writes the target has confirmed. */
+    public void checkpoint(int stream, Position position, SlotSet shard) {
+        among(shard).limit(1).forEach(slot -> changing(slot).checkpoint(stream, position));
+    }
+
+    /** Those of the slots whose position in the stream is lower; with 0 those that have nothing of it. */
+    public SlotSet before(int stream, long position, SlotSet some) {
+        return some.and(where(slot -> slot.applied(stream) < position));
+    }
+
+    /** The slots that replay commands of the stream. */
+    public SlotSet ownedBy(int stream) {
+        return where(slot -> slot.owner() == stream);
+    }
+
+    /** The slots that have anything of any stream. */
+    public SlotSet copiedEarlier() {
+        return where(SlotState::wasCopied);
+    }
+
+    private SlotSet where(Predicate<SlotState> condition) {
+        BitSet found = new BitSet();
+        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
+            found.set(slot, condition.test(slots.get(slot % slots.size())));
+        }
+        return SlotSet.ofBits(found);
+    }
+
+    /** The slots that wait for {@link #settle}, because they have moved in the source. */
+    public SlotSet unsettled() {
+        return ownedBy(SlotState.NO_OWNER);
+    }
+
+    /** The slots are as the source had them at position 0 of the stream: empty, if a snapshot follows. */
+    public void begin(int stream, SlotSet claimed) {
+        among(claimed).forEach(number -> {
+            SlotState slot = changing(number);
+            for (Key key : List.copyOf(slot.marked())) {
+                slot.unmark(key);
+                stale.remove(key);
+                ahead.remove(key);
+            }
+            slot.ownedBy(stream);
+            slot.applied(stream, 0);
+        });
+    }
+
+    /** The slots have everything up to the position: the end of a snapshot, or a FLUSHDB. */
+    public void reached(int stream, long position, SlotSet some) {
+        among(some).forEach(slot -> changing(slot).applied(stream, position));
+    }
+
+    /** The slots belong to the stream. Call this only when all streams have passed the moment at which the source said so. */
+    public void settle(int stream, SlotSet owned) {
+        among(owned.and(unsettled())).forEach(slot -> changing(slot).ownedBy(stream));
+    }
+
+    /**
+     * Takes a command of a stream.
+     *
+     * @param keys as {@link CommandKeys#of} finds them; at least one
+     * @param isLate whether the command is so old that its keys may have expired in the target since then
+     */
+    public void accept(int stream, Position position, Command command, List<Key> keys, boolean isLate) {
+        List<Command> parts = CommandKeys.split(command);
+        BitSet touched = new BitSet();
+        for (Command part : parts) {
+            List<Key> own = parts.size() == 1 ? keys : List.of(Key.of(position.database(), part.word(1)));
+            List<Key> due = new ArrayList<>(own.size());
+            for (Key key : own) {
+                int slot = slotOf(key);
+                if (slots.get(slot).applied(stream) < position.bytes()
+                        && !key.name().startsWith(PositionKeys.PREFIX)) {
+                    touched.set(slot);
+                    due.add(key);
+                }
+            }
+            if (!due.isEmpty()) {
+                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), isLate);
+            }
+        }
+        touched.stream().forEach(slot -> changing(slot).applied(stream, position.bytes()));
+    }
+
+    private void write(int stream, Position position, Write write, boolean isWhole, boolean isLate) {
+        int number = slotOf(write.keys().getFirst());
+        SlotState slot = changing(number);
+        String name = write.command().name();
+        boolean isReplayed = isWhole && commands.isKnown(name) && !NEVER_REPLAYED.contains(name);
+        // the old owner of a moving slot deletes keys that still exist
+        isReplayed &= !(slot.hasMoved() && name.equals("UNLINK"));
+        int included = 0;
+        for (Key key : write.keys()) {
+            if (isSourceCluster && slots.get(slotOf(key)).owner() != stream) {
+                changing(slotOf(key)).moves();
+            }
+            Ahead copy = ahead.get(key);
+            included += copy != null && copy.stream() == stream && position.bytes() <= copy.position() ? 1 : 0;
+            isReplayed &= slotOf(key) == number && slot.owner() == stream && !stale.contains(key);
+            isReplayed &= copy == null || copy.stream() == stream;
+        }
+        if (included == write.keys().size()) {
+            return;
+        }
+        if (!isReplayed || included > 0) {
+            write.keys().forEach(this::distrust);
+            return;
+        }
+        if (isLate && !name.equals("UNLINK") && !isOverwriting(write.command())) {
+            write.keys().forEach(key -> slot.add(new Write(key.database(), Command.of("EXISTS", key), List.of(key))));
+        }
+        slot.add(write);
+    }
+
+    private static boolean isOverwriting(Command command) {
+        return command.name().equals("SET")
+                && (command.size() == 3
+                        || command.size() == 5 && command.text(3).equals("PXAT"));
+    }
+
+    /** The key must be read from the source again. */
+    public void distrust(Key key) {
+        ahead.remove(key);
+        stale.add(key);
+        changing(slotOf(key)).mark(key);
+    }
+
+    /** The stream has lost its connection. It may continue at another master, which never had the values that were read last. */
+    public void interrupted(int stream) {
+        ahead.entrySet().stream()
+                .filter(copy -> copy.getValue().stream() == stream)
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::distrust);
+    }
+
+    /** The stream will bring nothing more. */
+    public void ended(int stream) {
+        interrupted(stream);
+        among(ownedBy(stream)).forEach(slot -> changing(slot).ownedBy(SlotState.NO_OWNER));
+    }
+
+    public int staleKeys() {
+        return stale.size();
+    }
+
+    /** Some stale keys. The next call begins with others, so that a key that cannot be read does not hold them up. */
+    public List<Key> nextStale(int most) {
+        List<Key> next = stale.stream().limit(most).toList();
+        next.forEach(stale::remove);
+        stale.addAll(next);
+        return next;
+    }
+
+    /**
+     * A stale key was read from the source.
+     *
+     * @param value the commands that give the target this value, or delete the key
+     * @param stream of the master that answered, or {@link #NO_STREAM}
+     * @param position of that stream at the moment of the answer
+     */
+    public void copied(Key key, List<Command> value, int stream, long position) {
+        SlotState slot = changing(slotOf(key));
+        value.forEach(command -> slot.add(new Write(key.database(), command, List.of())));
+        stale.remove(key);
+        if (stream == NO_STREAM) {
+            slot.unmark(key);
+        } else {
+            ahead.put(key, new Ahead(stream, position));
+        }
+    }
+
+    /** All commands of the stream up to the position were given to {@link #accept}. */
+    public void passed(int stream, long position) {
+        ahead.entrySet().removeIf(copy -> {
+            boolean isPassed =
+                    copy.getValue().stream() == stream && copy.getValue().position() <= position;
+            if (isPassed) {
+                SlotState slot = changing(slotOf(copy.getKey()));
+                slot.unmark(copy.getKey());
+                slot.applied(stream, position);
+            }
+            return isPassed;
+        });
+    }
+
+    /** Whether the key is stale, or its value is ahead of its stream. */
+    public boolean isInDoubt(Key key) {
+        return stale.contains(key) || ahead.containsKey(key);
+    }
+
+    /** What the target must get since the last call, one transaction for each slot. */
+    public List<Transaction> take() {
+        List<Transaction> due = changed.stream()
+                .mapToObj(slot -> slots.get(slot).take())
+                .filter(transaction -> !transaction.writes().isEmpty())
+                .toList();
+        changed.clear();
+        return due;
+    }
+}

@@ -1,0 +1,103 @@
+package org.clusterarium.views.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.text.PlainText;
+
+/** What the window and the command line say about a migration. */
+public final class MigrationWords {
+    private final Messages texts;
+    private final Quantities quantities;
+
+    public MigrationWords(Locale locale) {
+        this.texts = Messages.of(MigrationWords.class, "Migration", locale);
+        this.quantities = new Quantities(locale);
+    }
+
+    /** What happens, and what helps. */
+    public String of(Notice notice) {
+        boolean hasBytes = Set.of(Notice.Kind.LOW_MEMORY, Notice.Kind.SHORT_BACKLOG, Notice.Kind.VALUE_TOO_LARGE)
+                .contains(notice.kind());
+        Object[] facts = notice.facts().stream()
+                .map(fact -> hasBytes && fact instanceof Long bytes
+                        ? quantities.bytes(bytes)
+                        : fact instanceof String text ? PlainText.line(text) : fact)
+                .toArray();
+        return texts.get(notice.kind().name(), facts);
+    }
+
+    public String of(MigrationStatus.Difference difference) {
+        return texts.get(
+                "difference." + difference.kind(),
+                difference.key().name(),
+                difference.key().database());
+    }
+
+    /**
+     * Both sides, the duration and the load, one line each.
+     *
+     * @param keysPerSecond the user's limit; 0 for none
+     */
+    public List<String> preview(MigrationPreview preview, long keysPerSecond) {
+        List<String> lines =
+                new ArrayList<>(List.of(texts.get("from", side(preview.from())), texts.get("to", side(preview.to()))));
+        if (!preview.isResumed()) {
+            lines.add(texts.get(
+                    "duration",
+                    quantities.duration(preview.expectedMillis(keysPerSecond)),
+                    preview.from().libraries().size()));
+            boolean isScanned = preview.from().refusedReplication().isPresent();
+            lines.add(texts.get(
+                    isScanned ? "load.scan" : "load.replica",
+                    quantities.bytes(preview.from().dataBytes())));
+        }
+        return lines;
+    }
+
+    private String side(Inventory side) {
+        int masters = side.layout().isCluster() ? side.layout().masters().size() : 0;
+        return texts.get(
+                "side", side.name(), side.products(), masters, side.allKeys(), quantities.bytes(side.dataBytes()));
+    }
+
+    /**
+     * A heading, and the steps of the switch.
+     *
+     * @param redirect the user's command; empty for none
+     */
+    public List<String> switchPlan(MigrationPreview preview, String redirect) {
+        List<String> steps = new ArrayList<>();
+        steps.add(preview.switchRisk().isPresent() ? "switch.stopped" : "switch.pause");
+        steps.add(preview.from().refusedSwitch().isPresent() ? "switch.staysOpen" : "switch.close");
+        steps.add(redirect.isBlank() ? "switch.noCommand" : "switch.command");
+        steps.add("switch.back");
+        List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
+        steps.forEach(step -> lines.add("  " + lines.size() + ". "
+                + texts.get(step, preview.from().name(), preview.to().name())));
+        return lines;
+    }
+
+    /** What it is doing, in one or two sentences. */
+    public String state(MigrationStatus status) {
+        return texts.get(
+                "phase." + status.phase(),
+                status.from(),
+                status.to(),
+                status.copiedKeys(),
+                Math.max(status.copiedKeys(), status.sourceKeys()),
+                status.comparison().keys(),
+                status.comparison().differences(),
+                quantities.duration(status.delayMillis()));
+    }
+
+    /** After a switch. */
+    public String switched(MigrationStatus status) {
+        return texts.get("switched", status.from(), status.pauseMillis().orElse(0));
+    }
+}
