@@ -215,7 +215,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- Ed25519 for SSH: the usual keys of users and servers -->
+      <!-- Ed25519 for SSH: the usual keys of users and servers. Also the certificates of labs -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>

@@ -13,18 +13,20 @@ package() {
   esac
 }
 
-# unpack [--complete] SUITE[+SUITE…] FOLDER PACKAGE…: puts the files of these packages into FOLDER/files, if --complete with all that they depend on
+# unpack [--complete|--source] SUITE[+SUITE…] FOLDER PACKAGE…: puts the files of these packages into FOLDER/files, if --complete with all that they depend on
 unpack() {
-  local get=(download)
+  local get=(download) kind=deb
+  [ "$1" = --source ] && { get=(source --download-only) kind=deb-src; shift; }
   [ "$1" = --complete ] && { get=(install --download-only --no-install-recommends -y -o Dir::State::status=/dev/null -o "Dir::Cache::archives=$3"); shift; }
-  local suite=$1 root=$2 mirror state=$cache/apt-$1 p; shift 2
+  local suite=$1 root=$2 mirror state=$cache/apt${kind#deb}-$1 p; shift 2
   mirror=$(grep -hEo 'https?://[^ ]+/debian/?( |$)' /etc/apt/sources.list /etc/apt/sources.list.d/* 2>/dev/null | grep -v security | head -1 | tr -d ' ')
   [ -n "$mirror" ] || not_tried "this system has no mirror of Debian's packages"
   mkdir -p "$state/lists/partial" "$state/archives/partial" "$root/partial"
-  for p in ${suite//+/ }; do echo "deb [signed-by=$(ls /usr/share/keyrings/debian-archive-keyring.* | head -1)] $mirror $p main"; done >"$state/sources.list"
+  for p in ${suite//+/ }; do echo "$kind [signed-by=$(ls /usr/share/keyrings/debian-archive-keyring.* | head -1)] $mirror $p main"; done >"$state/sources.list"
   local options=(-qq -o "Dir::Etc::sourcelist=$state/sources.list" -o Dir::Etc::sourceparts=/dev/null -o "Dir::State::Lists=$state/lists" -o "Dir::Cache=$state" -o APT::Sandbox::User=root)
   [ -e "$state/updated" ] || { apt-get "${options[@]}" update && touch "$state/updated"; } || not_tried "the lists of $suite could not be read"
   (cd "$root" && apt-get "${options[@]}" "${get[@]}" "$@") || not_tried "$1 is no longer served"
+  [ $kind = deb ] || { mkdir -p "$root/files"; tar -xf "$root"/*.orig.tar.* -C "$root/files" --strip-components=1; return; }
   for p in "$root"/*.deb; do dpkg -x "$p" "$root/files"; done; rm -f "$root"/*.deb
 }
 

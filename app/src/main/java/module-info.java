@@ -20,6 +20,7 @@ module org.clusterarium.app {
     requires jdk.unsupported;
     requires lettuce.core;
     requires org.apache.sshd.osgi;
+    requires org.bouncycastle.provider;
     requires org.clusterarium.model;
     requires org.clusterarium.simulator;
     requires org.clusterarium.views;

@@ -5,6 +5,7 @@ module org.clusterarium.embeddednode {
     requires transitive org.clusterarium.model;
     requires io.netty.buffer;
     requires io.netty.common;
+    requires io.netty.handler;
     requires io.netty.transport;
     requires luaj.jme;
 

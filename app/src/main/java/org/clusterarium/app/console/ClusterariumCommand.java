@@ -233,8 +233,8 @@ public final class ClusterariumCommand implements Callable<Integer> {
                 mixinStandardHelpOptions = true,
                 versionProvider = ProductVersion.class,
                 description = "Starts a test cluster, prints its addresses, and stops it at Ctrl-C.")
-        static int run(@Mixin OutputOptions on, @Mixin LabArguments lab) {
-            return on.jobs().runLab(on.checked(lab::options), on.console());
+        static int run(@Mixin OutputOptions on, @Mixin LabArguments lab, @Mixin LabTlsArguments tls) {
+            return on.jobs().runLab(on.checked(lab::options), tls.transport(), on.console());
         }
 
         @Command(

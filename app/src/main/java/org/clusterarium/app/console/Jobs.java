@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabTransport;
 import org.clusterarium.simulator.scenario.SimulationOptions;
 import org.clusterarium.simulator.sentinel.SentinelGroupOptions;
 
@@ -71,7 +72,7 @@ public interface Jobs {
     Map<String, Path> folders();
 
     /** Runs a lab until the process is told to end. */
-    int runLab(LabOptions lab, Console console);
+    int runLab(LabOptions lab, LabTransport transport, Console console);
 
     /** Plays faults while an application uses a lab; returns 1 if it exceeds a limit or cannot be tested. */
     int testApplication(LabTestJob.Request request, Console console);

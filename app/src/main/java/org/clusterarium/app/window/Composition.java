@@ -47,6 +47,7 @@ import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabTransport;
 import org.clusterarium.simulator.scenario.SimulationOptions;
 import org.clusterarium.simulator.sentinel.SentinelGroupOptions;
 
@@ -124,8 +125,8 @@ final class Composition implements Jobs {
     }
 
     @Override
-    public int runLab(LabOptions lab, Console console) {
-        return new LabJob(console, new Rehearsal(properties, environment)).run(lab);
+    public int runLab(LabOptions lab, LabTransport transport, Console console) {
+        return new LabJob(console, new Rehearsal(properties, environment)).run(lab, transport);
     }
 
     @Override

@@ -3,15 +3,19 @@ package org.clusterarium.app.window;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.console.Jobs;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.text.ShellText;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.lab.LabTls;
+import org.clusterarium.simulator.lab.LabTransport;
 
 /** A lab without a window, until the process is told to end; the lab then cleans up in its shutdown hook. */
 final class LabJob {
@@ -26,16 +30,19 @@ final class LabJob {
     }
 
     /** Returns 1 if the lab does not start; otherwise only when its thread is interrupted, or after a rehearsal. */
-    int run(LabOptions options) {
+    int run(LabOptions options, LabTransport transport) {
         long start = System.nanoTime();
-        try (EmbeddedLab lab = EmbeddedLab.start(options)) {
+        try (EmbeddedLab lab = start(options, transport)) {
             long nanos = System.nanoTime() - start;
-            console.tell(() -> json(lab, options, nanos), () -> print(lab, options, nanos));
+            console.tell(() -> json(lab, options, transport, nanos), () -> print(lab, options, transport, nanos));
             if (!rehearsal.run(lab.seeds().get(0))) {
                 new CountDownLatch(1).await();
             }
         } catch (LabStartException e) {
             console.complain(String.valueOf(e.getMessage()));
+            return 1;
+        } catch (IOException e) {
+            console.complain("The certificates cannot be saved. Choose another folder with --tls-dir. " + e);
             return 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -43,7 +50,14 @@ final class LabJob {
         return 0;
     }
 
-    private void print(EmbeddedLab lab, LabOptions options, long nanos) {
+    private static EmbeddedLab start(LabOptions options, LabTransport transport) throws LabStartException, IOException {
+        if (transport instanceof LabTls tls) {
+            LabCertificates.provide(tls);
+        }
+        return EmbeddedLab.start(options, transport);
+    }
+
+    private void print(EmbeddedLab lab, LabOptions options, LabTransport transport, long nanos) {
         PrintWriter out = console.out();
         double seconds = nanos / NANOS_PER_SECOND;
         long timeout = options.nodeTimeoutMillis();
@@ -70,8 +84,11 @@ final class LabJob {
         LabNode first =
                 lab.sentinels().isEmpty() ? lab.nodes().get(0) : lab.sentinels().get(0);
         out.printf(
-                "Connect with: redis-cli %s-h %s -p %d%n",
+                "Connect with: redis-cli %s%s-h %s -p %d%n",
                 lab.sentinels().isEmpty() ? "-c " : "",
+                transport instanceof LabTls tls
+                        ? "--tls --cacert " + ShellText.quoted(tls.authority().toString()) + " "
+                        : "",
                 first.address().host(),
                 first.address().port());
         out.println("Ctrl-C ends it.");
@@ -82,11 +99,14 @@ final class LabJob {
                 "  %s  %-8s  %s  %s%n", node.host().name(), kind, node.address().hostAndPort(), node.id());
     }
 
-    private static ObjectNode json(EmbeddedLab lab, LabOptions options, long nanos) {
+    private static ObjectNode json(EmbeddedLab lab, LabOptions options, LabTransport transport, long nanos) {
         ObjectNode json = new ObjectMapper().createObjectNode();
         json.put("ready", true);
         json.put("startMillis", TimeUnit.NANOSECONDS.toMillis(nanos));
         json.put("nodeTimeoutMillis", options.nodeTimeoutMillis());
+        if (transport instanceof LabTls tls) {
+            json.put("caFile", tls.authority().toString());
+        }
         lab.nodes().forEach(node -> put(node, json.withArrayProperty("nodes")));
         lab.sentinels().forEach(node -> put(node, json.withArrayProperty("sentinels")));
         return json;

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.clusterarium.app.support.Certificates;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -22,6 +21,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TlsSettings;
 import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Certificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

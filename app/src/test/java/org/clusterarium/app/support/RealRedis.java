@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Certificates;
 import org.clusterarium.testservers.Needed;
 import org.clusterarium.testservers.TestServer;
 

@@ -4,8 +4,8 @@ import org.clusterarium.embeddednode.config.DirectiveTypes.Words;
 
 /**
  * Directives that redis-server 7.0 knows and that change nothing in this node: they tune parts it does not have (allocator, encodings of small
- * values, kernel hints, eviction). They are accepted, remembered, shown by CONFIG GET and kept by CONFIG REWRITE, so that an existing file works
- * as it is. What would weaken security if it were ignored (TLS, renamed commands, Unix sockets) is not here: it is refused.
+ * values, kernel hints). They are accepted, remembered, shown by CONFIG GET and kept by CONFIG REWRITE, so that an existing file works
+ * as it is. What would weaken security if it were ignored (lists of ciphers, renamed commands, Unix sockets) is not here: it is refused.
  */
 final class AcceptedDirectives {
     static final String OUTPUT_LIMITS = "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60";
@@ -55,6 +55,8 @@ final class AcceptedDirectives {
         register.yesNo("replica-lazy-flush", false, "slave-lazy-flush");
         register.yesNo("set-proc-title", true);
         register.yesNo("syslog-enabled", false);
+        register.yesNo("tls-prefer-server-ciphers", false);
+        register.yesNo("tls-session-caching", true);
     }
 
     private static void numbers(DirectiveRegister register) {
@@ -65,7 +67,6 @@ final class AcceptedDirectives {
         number(register, "active-defrag-threshold-upper", 100);
         number(register, "active-expire-effort", 1);
 
-        number(register, "hz", 10);
         number(register, "io-threads", 1);
 
         number(register, "list-compress-depth", 0);
@@ -75,7 +76,8 @@ final class AcceptedDirectives {
         number(register, "repl-diskless-sync-max-replicas", 0);
         number(register, "socket-mark-id", 0);
 
-        number(register, "tls-port", 0);
+        number(register, "tls-session-cache-size", 20480);
+        number(register, "tls-session-cache-timeout", 300);
         register.size("active-defrag-ignore-bytes", 104857600, 0, Long.MAX_VALUE);
         register.size("maxmemory-clients", 0, 0, Long.MAX_VALUE);
     }
@@ -95,6 +97,7 @@ final class AcceptedDirectives {
         register.text("supervised", "no");
         register.text("syslog-facility", "local0");
         register.text("syslog-ident", "redis");
+        register.text("tls-dh-params-file", "");
     }
 
     private static void number(DirectiveRegister register, String name, long value, String... aliases) {

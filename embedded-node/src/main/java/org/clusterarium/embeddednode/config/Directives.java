@@ -24,6 +24,9 @@ public final class Directives {
             ALL.number("tcp-backlog", 511, 0, MOST_INT).fixed();
     public static final Directive<Long> TIMEOUT = ALL.number("timeout", 0, 0, MOST_INT);
     public static final Directive<Long> TCP_KEEPALIVE = ALL.number("tcp-keepalive", 300, 0, MOST_INT);
+    /** Only shown by INFO: timers run ten times per second. */
+    public static final Directive<Long> HZ = ALL.number("hz", 10, 0, MOST_INT);
+
     public static final Directive<Long> MAXCLIENTS = ALL.number("maxclients", 10000, 1, MOST_INT);
     public static final Directive<Long> CLIENT_QUERY_BUFFER_LIMIT =
             ALL.size("client-query-buffer-limit", 1073741824, 1024 * 1024, Long.MAX_VALUE);
@@ -38,7 +41,7 @@ public final class Directives {
             ALL.number("slowlog-log-slower-than", 10000, -1, Long.MAX_VALUE);
 
     public static final Directive<Long> SLOWLOG_MAX_LEN = ALL.number("slowlog-max-len", 128, 0, MOST_INT);
-    /** Bytes of memory above which commands that may need more are refused; 0: never. */
+    /** Bytes of memory above which keys are evicted, or commands that may need more are refused; 0: never. */
     public static final Directive<Long> MAXMEMORY = ALL.size("maxmemory", 0, 0, Long.MAX_VALUE);
 
     public static final Directive<Boolean> DAEMONIZE =
@@ -132,8 +135,19 @@ public final class Directives {
     public static final Directive<Boolean> LATENCY_TRACKING = ALL.yesNo("latency-tracking", true);
     public static final Directive<String> LATENCY_PERCENTILES = ALL.add(new Directive<>(
             "latency-tracking-info-percentiles", "50 99 99.9", new DirectiveTypes.Words(Integer.MAX_VALUE)));
-    /** The node evicts nothing. An LFU policy makes it count accesses. */
-    public static final Directive<String> MAXMEMORY_POLICY = ALL.text("maxmemory-policy", "noeviction");
+    /** An LFU policy also makes the node count accesses. */
+    public static final Directive<String> MAXMEMORY_POLICY = ALL.add(new Directive<>(
+            "maxmemory-policy",
+            "noeviction",
+            new Word(List.of(
+                    "volatile-lru",
+                    "volatile-lfu",
+                    "volatile-random",
+                    "volatile-ttl",
+                    "allkeys-lru",
+                    "allkeys-lfu",
+                    "allkeys-random",
+                    "noeviction"))));
     /** Minutes; 0 for never. */
     public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MOST_INT);
 
@@ -205,6 +219,8 @@ public final class Directives {
             ALL.size("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
     public static final Directive<Long> HLL_SPARSE_MAX_BYTES =
             ALL.size("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
+
+    public static final TlsDirectives TLS = new TlsDirectives(ALL);
 
     static {
         AcceptedDirectives.addTo(ALL);

@@ -33,8 +33,8 @@ public interface ClusterService {
     /** Whether {@code cluster_state} is ok in this node's opinion. */
     boolean stateOk();
 
-    /** Bus counter section for INFO / the {@code # Cluster} section text. */
-    String infoSection();
+    /** Links of the bus, inbound and outbound. */
+    int linkCount();
 
     /** CLUSTER with its sub-commands, ASKING, READONLY and READWRITE; the core adds them to the command table. */
     List<CommandSpec> commands();

@@ -33,4 +33,10 @@ public interface CommandCall {
 
     /** What this call changes does not count for WATCH, as changes to the groups of a stream do not (no signalModifiedKey, t_stream.c). */
     void keepWatchers();
+
+    /** As {@link #keepWatchers()}, for one of its keys. */
+    void keepWatchers(byte[] key);
+
+    /** The node will sleep for this call. That counts as its duration. */
+    void sleeps(long micros);
 }

@@ -112,6 +112,9 @@ public sealed interface Effect {
     /** The process must end with this exit code, after earlier effects are carried out. */
     record Exit(int code) implements Effect {}
 
+    /** Read the AOF or the RDB file again; the answer is {@link Input.DatasetFound}, empty if they cannot be read. */
+    record ReadDataset(boolean aof) implements Effect {}
+
     /** Block the node for a while, as DEBUG SLEEP does. */
     record Sleep(long micros) implements Effect {}
 

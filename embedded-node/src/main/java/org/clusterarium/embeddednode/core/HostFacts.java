@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.core;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a node learns from the process around it and the machine, most of it for INFO: supplied by the driver, constant or sampled when asked. */
@@ -44,9 +45,9 @@ public interface HostFacts {
         return 0;
     }
 
-    /** Processor time used by the process, in microseconds. */
-    default long cpuMicros() {
-        return 0;
+    /** Processor time in microseconds, as far as the system tells it. The keys are those of INFO, such as {@code sys} for {@code used_cpu_sys}. */
+    default Map<String, Long> cpuMicros() {
+        return Map.of("user", 0L);
     }
 
     /** The IP address of a host name, null when it has none. Asks the system, which may take seconds. */

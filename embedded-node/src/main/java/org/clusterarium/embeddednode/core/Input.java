@@ -64,7 +64,7 @@ public sealed interface Input {
     record ShutdownRequested() implements Input {}
 
     /**
-     * What the node's files hold. Given once, before any other input, when there is anything to load; errors in it lead to
+     * What the node's files hold. Given before any other input, when there is anything to load, and after {@link Effect.ReadDataset}; errors in it lead to
      * {@link Effect.Exit}.
      */
     record DatasetFound(StoredDataset dataset) implements Input {}

@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.core;
 
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,15 +20,50 @@ public final class NodeStats {
     private long fullSynchronisations;
     private long partialSynchronisations;
     private long refusedPartialSynchronisations;
-    private long inputBytes;
-    private long outputBytes;
+    private final Traffic input = new Traffic();
+    private final Traffic output = new Traffic();
 
     private long reads;
     private long writes;
     private long sampledMicros;
     private final Rate commandRate = new Rate();
-    private final Rate inputRate = new Rate();
-    private final Rate outputRate = new Rate();
+
+    private long unexpectedErrors;
+    private long expireNanos;
+    private long expireLimitsReached;
+
+    /** Bytes from the master. */
+    public final Traffic replicationInput = new Traffic();
+
+    /** Bytes to replicas. */
+    public final Traffic replicationOutput = new Traffic();
+
+    /** A sum of bytes, and how fast it grows. */
+    public static final class Traffic {
+        private final Rate rate = new Rate();
+        private long bytes;
+
+        public void add(long more) {
+            bytes += more;
+        }
+
+        public long bytes() {
+            return bytes;
+        }
+
+        public long bytesPerSecond() {
+            return rate.mean();
+        }
+
+        private void sample(long elapsedMicros) {
+            rate.sample(bytes, elapsedMicros);
+        }
+
+        private void reset() {
+            bytes = 0;
+            rate.reset();
+        }
+    }
 
     /** How fast a counter has grown in the last ticks. */
     private static final class Rate {
@@ -79,11 +115,11 @@ public final class NodeStats {
     }
 
     public void input(long bytes) {
-        inputBytes += bytes;
+        input.add(bytes);
     }
 
     public void output(long bytes) {
-        outputBytes += bytes;
+        output.add(bytes);
         writes++;
     }
 
@@ -119,8 +155,33 @@ public final class NodeStats {
         long elapsed = sampledMicros > 0 ? nowMicros - sampledMicros : 0;
         sampledMicros = nowMicros;
         commandRate.sample(commands, elapsed);
-        inputRate.sample(inputBytes, elapsed);
-        outputRate.sample(outputBytes, elapsed);
+        input.sample(elapsed);
+        output.sample(elapsed);
+        replicationInput.sample(elapsed);
+        replicationOutput.sample(elapsed);
+    }
+
+    /** Commands of the master or of the AOF have failed. */
+    public void unexpectedErrors(long count) {
+        unexpectedErrors += Math.max(0, count);
+    }
+
+    public long unexpectedErrors() {
+        return unexpectedErrors;
+    }
+
+    /** The timer has looked for expired keys. */
+    public void expireCycle(long nanos, boolean reachedLimit) {
+        expireNanos += nanos;
+        expireLimitsReached += reachedLimit ? 1 : 0;
+    }
+
+    public long expireMillis() {
+        return expireNanos / 1_000_000;
+    }
+
+    public long expireLimitsReached() {
+        return expireLimitsReached;
     }
 
     public long connections() {
@@ -142,12 +203,12 @@ public final class NodeStats {
 
     /** Bytes of all arguments received. */
     public long inputBytes() {
-        return inputBytes;
+        return input.bytes();
     }
 
     /** Bytes of all replies. */
     public long outputBytes() {
-        return outputBytes;
+        return output.bytes();
     }
 
     /** Mean of the last samples. */
@@ -156,11 +217,11 @@ public final class NodeStats {
     }
 
     public long inputBytesPerSecond() {
-        return inputRate.mean();
+        return input.bytesPerSecond();
     }
 
     public long outputBytesPerSecond() {
-        return outputRate.mean();
+        return output.bytesPerSecond();
     }
 
     /** Commands have arrived from a client. */
@@ -187,12 +248,12 @@ public final class NodeStats {
         fullSynchronisations = 0;
         partialSynchronisations = 0;
         refusedPartialSynchronisations = 0;
-        inputBytes = 0;
-        outputBytes = 0;
+        unexpectedErrors = 0;
+        expireNanos = 0;
+        expireLimitsReached = 0;
         reads = 0;
         writes = 0;
         commandRate.reset();
-        inputRate.reset();
-        outputRate.reset();
+        List.of(input, output, replicationInput, replicationOutput).forEach(Traffic::reset);
     }
 }

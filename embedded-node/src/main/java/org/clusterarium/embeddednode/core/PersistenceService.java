@@ -21,6 +21,9 @@ public interface PersistenceService {
     /** CONFIG REWRITE: the client gets its reply when the file is written. */
     void rewriteConfigFile(Client client, String text);
 
+    /** DEBUG RELOAD or DEBUG LOADAOF: the client gets its reply when the files are loaded. */
+    void reload(Client client, boolean fromAof);
+
     /** Starts or stops the AOF after {@code CONFIG SET appendonly}. */
     void appendOnlyChanged();
 

@@ -17,6 +17,11 @@ public interface ScriptEngine {
          * @return false if the reply is an error of a command, which the statistics have counted already
          */
         boolean run(String name, ScriptServer server, List<byte[]> keys, List<byte[]> args, ReplyWriter reply);
+
+        /** Bytes of its compiled code and variables when it was loaded, estimated. The functions of a library have equal shares. */
+        default long memoryBytes() {
+            return 0;
+        }
     }
 
     /** What a library passed to {@code redis.register_function}. */

@@ -2,11 +2,8 @@ package org.clusterarium.embeddednode.driver;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,20 +26,8 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
 
     private record Arrival(Runnable passing, int bytes, long dueNanos) {}
 
-    private Arrivals(NodeNetwork network) {
+    Arrivals(NodeNetwork network) {
         this.network = network;
-    }
-
-    /** The handler of a connection, behind the network if there is one to speak of. */
-    static ChannelHandler before(ChannelHandler handler, NodeNetwork network) {
-        return network == NodeNetwork.AS_IT_IS
-                ? handler
-                : new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(new Arrivals(network), handler);
-                    }
-                };
     }
 
     @Override

@@ -67,7 +67,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        channel.config().setRecvByteBufAllocator(driver.readBuffer);
+        // TLS keeps the beginning of a record in its buffer until the rest arrives
+        if (!Pipelines.isSecured(channel)) {
+            channel.config().setRecvByteBufAllocator(driver.readBuffer);
+        }
         connections.opened(this);
         driver.handle(new Input.ClientOpened(
                 id, Sockets.text(channel.remoteAddress()), Sockets.text(channel.localAddress())));

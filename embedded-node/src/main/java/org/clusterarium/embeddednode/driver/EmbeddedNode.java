@@ -95,7 +95,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** As {@link #start(ConfigStore, NodeTap)}, with everything said. */
     public static EmbeddedNode start(Start start) throws NodeStartException {
-        String name = "node-" + start.config().get(Directives.PORT);
+        String name = "node-" + Directives.TLS.anyPort(start.config());
         IoEventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
         try {
@@ -127,16 +127,19 @@ public final class EmbeddedNode implements AutoCloseable {
             ListeningSockets listeners = new ListeningSockets(start.config());
             try {
                 files = new NodeFiles(start.config(), start.configFile(), start.disk());
+                Pipelines pipelines = new Pipelines(start.config(), start.network());
                 listeners.bind(
                         group,
-                        () -> Arrivals.before(driver().clients.accept(), start.network()),
-                        () -> Arrivals.before(driver().bus.accept(), start.network()));
+                        pipelines,
+                        () -> driver().clients.accept(),
+                        () -> driver().bus.accept());
                 String nodesConf = files.clusterConfig();
                 readUsers(files);
                 StoredDataset dataset = start.kind().keepsKeys() ? files.dataset() : StoredDataset.EMPTY;
                 NodeDriver.Machine machine =
-                        new NodeDriver.Machine(start.config(), startLog, clock, log, files, start.network());
-                NodeCore core = core(nodesConf, new ProcessFacts(new SlowScripts(this::driver, listeners)));
+                        new NodeDriver.Machine(start.config(), startLog, clock, log, files, start.network(), pipelines);
+                NodeCore core =
+                        core(nodesConf, new ProcessFacts(new SlowScripts(this::driver, listeners), start.configFile()));
                 NodeDriver created = new NodeDriver(machine, core, group.next());
                 driver = created;
                 created.whenEnding(listeners::closeSoon);

@@ -30,14 +30,21 @@ final class ListeningSockets {
     }
 
     /** @throws NodeStartException if an address is taken or not allowed; nothing is left open then */
-    void bind(IoEventLoopGroup loop, Supplier<ChannelHandler> clients, Supplier<ChannelHandler> bus)
+    void bind(
+            IoEventLoopGroup loop, Pipelines pipelines, Supplier<ChannelHandler> clients, Supplier<ChannelHandler> bus)
             throws NodeStartException {
         long port = config.get(Directives.PORT);
+        long tlsPort = config.get(Directives.TLS.port);
         boolean clustered = config.get(Directives.CLUSTER_ENABLED);
         try {
-            bindAll(loop, port, clients);
+            if (port != 0 || tlsPort == 0) {
+                bindAll(loop, port, () -> pipelines.ofClient(clients.get(), false));
+            }
+            if (tlsPort != 0) {
+                bindAll(loop, tlsPort, () -> pipelines.ofClient(clients.get(), true));
+            }
             if (clustered) {
-                bindAll(loop, busPort(port), bus);
+                bindAll(loop, busPort(), () -> pipelines.ofBus(bus.get()));
             }
         } catch (NodeStartException e) {
             closeAll();
@@ -45,7 +52,11 @@ final class ListeningSockets {
         }
     }
 
-    private long busPort(long port) throws NodeStartException {
+    private long busPort() throws NodeStartException {
+        long port = Directives.TLS.portFor(Directives.TLS.cluster, config);
+        if (port == 0 && config.get(Directives.TLS.port) != 0) {
+            throw new NodeStartException("A node of a cluster with only tls-port needs 'tls-cluster yes'.");
+        }
         long busPort = config.get(Directives.CLUSTER_PORT);
         if (busPort == 0 && port > HIGHEST_PORT - BUS_PORT_OFFSET) {
             throw new NodeStartException("Redis port number too high for cluster mode. Cluster bus port number will be"
@@ -56,6 +67,7 @@ final class ListeningSockets {
 
     private void bindAll(IoEventLoopGroup loop, long port, Supplier<ChannelHandler> handlers)
             throws NodeStartException {
+        int before = channels.size();
         for (String word : config.get(Directives.BIND).trim().split("\\s+")) {
             boolean optional = word.startsWith("-");
             String address = optional ? word.substring(1) : word;
@@ -67,7 +79,7 @@ final class ListeningSockets {
                 }
             }
         }
-        if (channels.isEmpty()) {
+        if (channels.size() == before) {
             throw new NodeStartException("Failed listening on port " + port + " (TCP), aborting.");
         }
     }

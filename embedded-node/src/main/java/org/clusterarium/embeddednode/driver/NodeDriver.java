@@ -15,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.clusterarium.embeddednode.config.Directive;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.core.Effect;
@@ -37,6 +40,7 @@ final class NodeDriver {
     private final NodeLog log;
     private final NodeFiles files;
     private final NodeNetwork network;
+    private final Pipelines pipelines;
     private final NodeCore core;
     private final EventLoop loop;
     final Flusher flusher;
@@ -67,16 +71,23 @@ final class NodeDriver {
         this.log = machine.log();
         this.files = machine.files();
         this.network = machine.network();
+        this.pipelines = machine.pipelines();
         this.core = core;
         this.loop = loop;
         this.flusher = new Flusher(loop, this::writeAof);
-        this.images = new ImageWriter(files, "files-" + config.get(Directives.PORT), loop, this::handle);
+        this.images = new ImageWriter(files, "files-" + Directives.TLS.anyPort(config), loop, this::handle);
         this.scripts = new ScriptProcesses(loop, this::handle, log);
     }
 
     /** What a node stands on besides its core. */
     record Machine(
-            NodeConfig config, NodeTap tap, NodeClock clock, NodeLog log, NodeFiles files, NodeNetwork network) {}
+            NodeConfig config,
+            NodeTap tap,
+            NodeClock clock,
+            NodeLog log,
+            NodeFiles files,
+            NodeNetwork network,
+            Pipelines pipelines) {}
 
     long nowMicros() {
         return clock.micros();
@@ -96,9 +107,9 @@ final class NodeDriver {
     }
 
     /** A connection to another server, before it is opened. */
-    Bootstrap outbound(ChannelHandler handler) {
+    Bootstrap outbound(ChannelHandler handler, Directive<Boolean> usesTls) {
         return new Bootstrap()
-                .handler(Arrivals.before(handler, network))
+                .handler(pipelines.ofOutbound(handler, usesTls))
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -233,6 +244,8 @@ final class NodeDriver {
             saveClusterConfig(save);
         } else if (effect instanceof Effect.RewriteConfigFile rewrite) {
             rewriteConfigFile(rewrite);
+        } else if (effect instanceof Effect.ReadDataset read) {
+            handle(new Input.DatasetFound(files.datasetAgain(read.aof())));
         } else if (effect instanceof Effect.ReadAclFile) {
             handle(files.readAclFile());
         } else if (effect instanceof Effect.SaveAclFile save) {
@@ -318,7 +331,14 @@ final class NodeDriver {
     }
 
     void socketFailed(Throwable cause) {
-        log.write(LogLevel.VERBOSE, "Reading from or writing to a socket: " + cause.getMessage());
+        if (cause.getCause() instanceof SSLException refused) {
+            // its message can quote what a client sent in plain text, such as a password
+            String reason =
+                    refused instanceof SSLHandshakeException ? refused.getMessage() : "the peer sent no valid TLS";
+            log.write(LogLevel.WARNING, "TLS error on a connection: " + reason);
+        } else {
+            log.write(LogLevel.VERBOSE, "Reading from or writing to a socket: " + cause.getMessage());
+        }
     }
 
     private void crash(Throwable bug) {

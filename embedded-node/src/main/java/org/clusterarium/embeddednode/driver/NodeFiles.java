@@ -61,6 +61,18 @@ final class NodeFiles implements Closeable {
         }
     }
 
+    /** The AOF with all writes so far, or the RDB file; empty if it cannot be read. */
+    StoredDataset datasetAgain(boolean ofAof) {
+        try {
+            aof.write();
+            return ofAof
+                    ? new StoredDataset(null, aof.load())
+                    : new StoredDataset(Files.readAllBytes(rdb()), List.of());
+        } catch (IOException | NodeStartException e) {
+            return StoredDataset.EMPTY;
+        }
+    }
+
     AofFiles aof() {
         return aof;
     }

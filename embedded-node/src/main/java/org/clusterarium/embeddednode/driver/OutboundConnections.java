@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Input;
 
 /** Connections to the client ports of other servers: to the master, and to those that keys are sent to. */
@@ -45,7 +46,9 @@ final class OutboundConnections {
             driver.handle(kind.closed().apply(link, reason));
             return;
         }
-        Bootstrap bootstrap = driver.outbound(new Connection(link));
+        boolean isReplication = kind.equals(Kind.MASTER) || driver.config.isForSentinel();
+        Bootstrap bootstrap = driver.outbound(
+                new Connection(link), isReplication ? Directives.TLS.replication : Directives.TLS.cluster);
         if (!sourceIp.isEmpty()) {
             bootstrap.localAddress(new InetSocketAddress(sourceIp, 0));
         }

@@ -1,18 +1,31 @@
 package org.clusterarium.embeddednode.driver;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.ScriptHost;
 import org.jspecify.annotations.Nullable;
 
 /** This process, for INFO and for scripts. */
 final class ProcessFacts implements HostFacts {
-    private final ScriptHost scripts;
+    private static final Pattern TOTAL_MEMORY = Pattern.compile("MemTotal: *(\\d+) kB");
+    private static final long MICROS_PER_TICK = 10_000;
 
-    ProcessFacts(ScriptHost scripts) {
+    private final ScriptHost scripts;
+    private final @Nullable Path configFile;
+
+    ProcessFacts(ScriptHost scripts, @Nullable Path configFile) {
+        this.configFile = configFile;
         this.scripts = scripts;
     }
 
@@ -62,11 +75,53 @@ final class ProcessFacts implements HostFacts {
     }
 
     @Override
-    public long cpuMicros() {
-        return ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .map(duration -> duration.toNanos() / 1000)
-                .orElse(0L);
+    public String configFile() {
+        return configFile == null ? "" : configFile.toAbsolutePath().toString();
+    }
+
+    /** Known on Linux only. */
+    @Override
+    public long systemMemoryBytes() {
+        Matcher total = TOTAL_MEMORY.matcher(ofLinux("meminfo"));
+        return total.find() ? Long.parseLong(total.group(1)) * 1024 : 0;
+    }
+
+    /** Other systems than Linux tell only the sum for the process. */
+    @Override
+    public Map<String, Long> cpuMicros() {
+        Map<String, Long> micros = new LinkedHashMap<>();
+        long[] process = cpuTimes("self");
+        long[] thread = cpuTimes("thread-self");
+        if (process.length == 0 || thread.length == 0) {
+            Duration sum = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+            return Map.of("user", sum.toNanos() / 1000);
+        }
+        micros.put("sys", process[1]);
+        micros.put("user", process[0]);
+        micros.put("sys_children", process[3]);
+        micros.put("user_children", process[2]);
+        micros.put("sys_main_thread", thread[1]);
+        micros.put("user_main_thread", thread[0]);
+        return micros;
+    }
+
+    /** The fields utime, stime, cutime and cstime of proc(5) in microseconds, or none. */
+    private static long[] cpuTimes(String task) {
+        String stat = ofLinux(task + "/stat");
+        // the name in brackets can contain spaces
+        return Arrays.stream(stat.substring(stat.lastIndexOf(')') + 1).split(" "))
+                .skip(12)
+                .limit(4)
+                .mapToLong(ticks -> Long.parseLong(ticks) * MICROS_PER_TICK)
+                .toArray();
+    }
+
+    /** Empty on other systems. */
+    private static String ofLinux(String file) {
+        try {
+            return Files.readString(Path.of("/proc", file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

@@ -90,7 +90,7 @@ public final class LuaEngine implements ScriptEngine {
     @Override
     public Program compile(byte[] code) {
         Prototype script = compile(code, "user_script", "Error compiling script (new function): ");
-        return (name, server, keys, args, reply) -> {
+        Program program = (name, server, keys, args, reply) -> {
             scriptGlobals.rawset(KEYS, list(keys));
             scriptGlobals.rawset(ARGV, list(args));
             try {
@@ -100,6 +100,16 @@ public final class LuaEngine implements ScriptEngine {
                 scriptGlobals.rawset(ARGV, LuaValue.FALSE);
             }
         };
+        Reachable compiled = new Reachable();
+        compiled.addCode(script);
+        return new Measured(program, compiled.bytes());
+    }
+
+    private record Measured(Program program, long memoryBytes) implements Program {
+        @Override
+        public boolean run(String name, ScriptServer server, List<byte[]> keys, List<byte[]> args, ReplyWriter reply) {
+            return program.run(name, server, keys, args, reply);
+        }
     }
 
     private static Prototype compile(byte[] code, String name, String failure) {
@@ -137,15 +147,17 @@ public final class LuaEngine implements ScriptEngine {
             libraryLookup.rawset(LuaValue.INDEX, functionGlobals);
             registered = null;
         }
+        Reachable kept = new Reachable();
+        account.roots.forEach(kept::add);
         return found.values().stream()
-                .map(function -> callable(function, account))
+                .map(function -> callable(function, account, kept.bytes() / found.size()))
                 .toList();
     }
 
-    private Registered callable(Registration function, Meter.Account account) {
+    private Registered callable(Registration function, Meter.Account account, long bytes) {
         Program program = (name, server, keys, args, reply) ->
                 run(name, server, account, reply, function.callback, list(keys), list(args));
-        return new Registered(function.name, function.description, function.flags, program);
+        return new Registered(function.name, function.description, function.flags, new Measured(program, bytes));
     }
 
     private Varargs register(Args args) {

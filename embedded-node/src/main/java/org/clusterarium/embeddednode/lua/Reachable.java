@@ -80,7 +80,7 @@ final class Reachable {
         }
     }
 
-    private void addCode(Prototype code) {
+    void addCode(Prototype code) {
         if (seen.add(code)) {
             bytes += 4L * OBJECT_BYTES + 8L * code.code.length + (long) OBJECT_BYTES * code.locvars.length;
             addAll(code.k);

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.Clients;
 import org.clusterarium.embeddednode.core.Effect;
+import org.clusterarium.embeddednode.core.NodeStats;
 import org.jspecify.annotations.Nullable;
 
 /** The connected clients, which of them wait, and until when clients are paused. */
@@ -23,11 +24,13 @@ final class ClientRegistry implements Clients {
     private final Consumer<Effect> effects;
     private final Consumer<Client> onClosed;
     private final LongSupplier nowMillis;
+    private final NodeStats stats;
     private long pausedUntilMillis;
     private boolean pausedAll;
     private boolean held;
 
-    ClientRegistry(Consumer<Effect> effects, Consumer<Client> onClosed, LongSupplier nowMillis) {
+    ClientRegistry(Consumer<Effect> effects, Consumer<Client> onClosed, LongSupplier nowMillis, NodeStats stats) {
+        this.stats = stats;
         this.effects = effects;
         this.onClosed = onClosed;
         this.nowMillis = nowMillis;
@@ -55,6 +58,9 @@ final class ClientRegistry implements Clients {
     public void flush(Client client) {
         int length = client.reply().length();
         if (length > 0 && clients.get(client.id()) == client) {
+            if (client.isReplica) {
+                stats.replicationOutput.add(length);
+            }
             effects.accept(new Effect.Reply(client.id(), client.reply().take(), 0, length));
         }
     }

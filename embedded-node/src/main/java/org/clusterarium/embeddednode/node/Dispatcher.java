@@ -104,6 +104,7 @@ final class Dispatcher implements CommandRunner {
             unknown(client, args);
             return true;
         }
+        kernel.memory.evict();
         Command judged = kernel.scripts.judged(command, args);
         String refusal = gate.refusal(client, command, judged, args);
         if (refusal == null && gate.mustWait(client, judged)) {
@@ -150,11 +151,13 @@ final class Dispatcher implements CommandRunner {
 
     /** Runs a command of the master link or of a file, which may come from a newer server. */
     void execute(Client client, byte[][] args) {
+        long errors = kernel.stats().errors();
         try {
             NewerWrites.older(args, kernel.keyspace()).forEach(command -> executeUnchecked(client, command));
         } catch (CommandError malformed) {
             reject(client, malformed.text());
         }
+        kernel.stats().unexpectedErrors(kernel.stats().errors() - errors);
     }
 
     /** Checks only that the command exists and has the right number of arguments. */
@@ -215,7 +218,8 @@ final class Dispatcher implements CommandRunner {
         call.begin(client, args);
         kernel.stats().command();
         int db = client.db;
-        if (!kernel.monitors.isEmpty()) {
+        // monitors see a script before its commands, and EXEC after them
+        if (!kernel.monitors.isEmpty() && command.runsScript) {
             kernel.monitors.executed(client, db, command, args);
         }
         if (command.isWrite && kernel.keyspace().hasSnapshot()) {
@@ -229,7 +233,7 @@ final class Dispatcher implements CommandRunner {
             reply.error(error.text());
         }
         doneNanos = kernel.host().nanoTime();
-        long nanos = doneNanos - began;
+        long nanos = doneNanos - began + call.sleptNanos;
         String error = reply.errorCodeAt(mark);
         command.countCall(error != null, nanos);
         if (kernel.usage() != null && client.scriptCaller == null) {
@@ -237,6 +241,9 @@ final class Dispatcher implements CommandRunner {
         }
         if (error != null && call.countsError()) {
             kernel.stats().error(error);
+        }
+        if (!kernel.monitors.isEmpty() && !command.runsScript) {
+            kernel.monitors.executed(client, db, command, args);
         }
         Client origin = client.scriptCaller == null ? client : client.scriptCaller;
         kernel.slowLog.executed(origin, command, args, nanos / NANOS_PER_MICRO);
@@ -254,7 +261,7 @@ final class Dispatcher implements CommandRunner {
             new CommandEvents(kernel.keyspace(), db).executed(command, args, call.instead());
         }
         if (call.breaksWatches()) {
-            transactions.changed(db, command, args);
+            transactions.changed(db, command, args, call.unchangedKey);
         }
         if (call.hasChanges() && !kernel.blocked.isEmpty() && command.wakes) {
             kernel.blocked.changed(db, command.keys(args));

@@ -18,6 +18,9 @@ final class Execution implements CommandCall {
     private boolean keepsWatchers;
     private final List<byte[][]> instead = new ArrayList<>();
 
+    byte @Nullable [] unchangedKey;
+    long sleptNanos;
+
     /** Where its writes go; only a script changes that. */
     boolean toAof = true;
 
@@ -36,6 +39,8 @@ final class Execution implements CommandCall {
         message = false;
         errorCounted = false;
         keepsWatchers = false;
+        unchangedKey = null;
+        sleptNanos = 0;
         if (!instead.isEmpty()) {
             instead.clear();
         }
@@ -82,6 +87,16 @@ final class Execution implements CommandCall {
     @Override
     public void keepWatchers() {
         keepsWatchers = true;
+    }
+
+    @Override
+    public void keepWatchers(byte[] key) {
+        unchangedKey = key;
+    }
+
+    @Override
+    public void sleeps(long micros) {
+        sleptNanos = micros * 1000;
     }
 
     /** Whether the dataset changed in a way that WATCH is about. */

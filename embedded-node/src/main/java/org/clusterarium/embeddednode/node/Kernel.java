@@ -12,6 +12,7 @@ import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.core.SlotUsage;
 import org.clusterarium.embeddednode.data.command.BlockedClients;
+import org.clusterarium.embeddednode.data.command.DebugCommands;
 import org.clusterarium.embeddednode.data.command.KeyspaceEvents;
 import org.clusterarium.embeddednode.data.command.LatencyMonitor;
 import org.clusterarium.embeddednode.data.command.Monitors;
@@ -36,6 +37,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     final Memory memory = new Memory(this);
     final Propagation propagation = new Propagation(this);
     final Scripts scripts = new Scripts(this);
+    final DebugCommands debug;
     /** Clients that wait for a key. */
     final BlockedClients blocked;
 
@@ -46,6 +48,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
                 (int) (long) config().get(Directives.DATABASES), clustered, random().fork()::nextLong, config());
         databases.onEvent(events);
         databases.now(nowMillis());
+        debug = new DebugCommands(this, databases, data -> scripts.engine().digest(data));
         blocked = new BlockedClients(this, databases);
         onClientClosed(blocked::closed);
     }

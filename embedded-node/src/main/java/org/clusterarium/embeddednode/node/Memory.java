@@ -1,10 +1,12 @@
 package org.clusterarium.embeddednode.node;
 
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.data.keyspace.Eviction;
 
-/** Whether memory is short: {@code maxmemory} with {@code noeviction}. Estimates the dataset at most every 10 ms. */
+/** Keeps the dataset below {@code maxmemory}, or tells that memory is short. Estimates a large dataset at most every 10 ms. */
 final class Memory {
     private static final long SAMPLE_MICROS = 10_000;
+    private static final int FEW_KEYS = 16;
 
     /** An empty server needs memory too: {@code maxmemory 1} refuses every write. */
     private static final long EMPTY_BYTES = 2;
@@ -22,10 +24,33 @@ final class Memory {
         if (most == 0) {
             return false;
         }
-        if (kernel.nowMicros() - sampledMicros >= SAMPLE_MICROS) {
+        if (kernel.nowMicros() - sampledMicros >= SAMPLE_MICROS
+                || kernel.keyspace().size() <= FEW_KEYS) {
             sampledMicros = kernel.nowMicros();
             used = Math.max(EMPTY_BYTES, kernel.keyspace().memoryBytes());
         }
         return used > most;
+    }
+
+    /** Between commands. A replica waits for the DEL of its master, and a paused master must not change its keys. */
+    void evict() {
+        long most = kernel.config().get(Directives.MAXMEMORY);
+        if (most == 0) {
+            return;
+        }
+        String policy = kernel.config().get(Directives.MAXMEMORY_POLICY);
+        if (policy.equals("noeviction")
+                || kernel.replication().isReplica()
+                || kernel.clients().writesPaused()
+                || kernel.scripts.isRunning()
+                || !isShort()) {
+            return;
+        }
+        Eviction eviction = new Eviction(kernel.keyspace(), kernel.random()::nextInt);
+        long freed;
+        do {
+            freed = eviction.evictOne(policy);
+            used -= freed;
+        } while (freed > 0 && used > most);
     }
 }

@@ -18,7 +18,6 @@ import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.clusterarium.embeddednode.data.command.ConfigCommands;
 import org.clusterarium.embeddednode.data.command.ConnectionCommands;
 import org.clusterarium.embeddednode.data.command.DatasetCommands;
-import org.clusterarium.embeddednode.data.command.DebugCommands;
 import org.clusterarium.embeddednode.data.command.DisabledClusterCommands;
 import org.clusterarium.embeddednode.data.command.InfoCommand;
 import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
@@ -56,13 +55,13 @@ public final class NodeFactory {
         kernel.onClientClosed(kernel.pubsub()::forget);
         kernel.onClientClosed(kernel.monitors::forget);
         rows.addAll(transactions.specs());
-        rows.addAll(nodeRows(kernel, introspection, client -> {
+        MigrateCommand migrate = new MigrateCommand(kernel, kernel.keyspace(), transactions::resume);
+        rows.addAll(nodeRows(kernel, introspection, migrate, client -> {
             transactions.forget(client);
             kernel.pubsub().forget(client);
             kernel.monitors.forget(client);
             kernel.tracking.forget(client);
         }));
-        MigrateCommand migrate = new MigrateCommand(kernel, kernel.keyspace(), transactions::resume);
         rows.addAll(migrate.specs());
         rows.addAll(persistence.commands());
         rows.addAll(replication.commands());
@@ -78,14 +77,15 @@ public final class NodeFactory {
     }
 
     private static List<CommandSpec> nodeRows(
-            Kernel kernel, IntrospectionCommands introspection, Consumer<Client> reset) {
-        DebugCommands debug = new DebugCommands(kernel);
+            Kernel kernel, IntrospectionCommands introspection, MigrateCommand migrate, Consumer<Client> reset) {
         List<CommandSpec> rows = new ArrayList<>();
         rows.addAll(new ConnectionCommands(kernel, reset).specs());
         rows.addAll(new ClientCommands(kernel, kernel.tracking).specs());
         rows.addAll(new ConfigCommands(kernel, kernel.config(), kernel::resetStats).specs());
         rows.addAll(new InfoCommand(
                         kernel, kernel.keyspace(), kernel.stats(), kernel.pubsub(), kernel.host(), introspection)
+                .with("clients", kernel.blocked::info)
+                .with("stats", migrate::info)
                 .with("memory", kernel.scripts::info)
                 .with("stats", kernel.tracking::info)
                 .with("latencystats", text -> kernel.latency.info(text, introspection.table()))
@@ -93,7 +93,7 @@ public final class NodeFactory {
         rows.addAll(new PubSubCommands(kernel, kernel.pubsub()).specs());
         rows.addAll(kernel.slowLog.specs());
         rows.addAll(kernel.monitors.specs());
-        rows.addAll(debug.debugSpecs());
+        rows.addAll(kernel.debug.debugSpecs());
         rows.addAll(kernel.latency.specs(introspection::table));
         rows.addAll(kernel.scripts.specs());
         return rows;

@@ -86,6 +86,9 @@ public final class RedisNodeCore implements NodeCore {
         } else if (isOfBus(input)) {
             clusterHandles(input);
         } else if (isOfMasterLink(input)) {
+            if (input instanceof Input.MasterLinkReceived received) {
+                kernel.stats().replicationInput.add(received.bytes().length);
+            }
             kernel.replication().handle(input);
         } else if (isOfPeerLink(input)) {
             migrate.handle(input);
@@ -134,7 +137,10 @@ public final class RedisNodeCore implements NodeCore {
         kernel.stats().tick(kernel.nowMicros());
         kernel.clients().tick();
         clientInputs.closeIdle();
-        kernel.keyspace().cycle();
+        long began = kernel.host().nanoTime();
+        boolean reachedLimit = kernel.keyspace().cycle();
+        kernel.stats().expireCycle(kernel.host().nanoTime() - began, reachedLimit);
+        kernel.memory.evict();
         kernel.blocked.tick();
         clusterHandles(tick);
         kernel.replication().handle(tick);

@@ -164,7 +164,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
             return NotOfferedCommands.refusal(called.spec().name());
         } else if (!called.acceptsCount(args.length)) {
             return "ERR Wrong number of args calling Redis command from script";
-        } else if (called.forbiddenInScripts) {
+        } else if (called.forbiddenInScripts && !kernel.debug.allowsInScripts(called)) {
             return "ERR This Redis command is not allowed from script";
         } else if (!called.allowedWhenStale
                 && !caller.isMasterLink

@@ -46,12 +46,16 @@ final class Scripts implements Scripting {
     void info(StringBuilder text) {
         long functionBytes =
                 libraries.code().stream().mapToLong(code -> code.length).sum();
+        InfoSections.bytes(text, "used_memory_lua", evals.compiledBytes());
+        InfoSections.field(text, "used_memory_vm_eval", evals.compiledBytes());
+        InfoSections.field(text, "used_memory_vm_functions", libraries.compiledBytes());
+        InfoSections.bytes(text, "used_memory_vm_total", evals.compiledBytes() + libraries.compiledBytes());
         InfoSections.field(text, "used_memory_scripts_eval", evals.codeBytes());
         InfoSections.field(text, "number_of_cached_scripts", evals.cachedScripts());
         InfoSections.field(text, "number_of_functions", libraries.functionCount());
         InfoSections.field(text, "number_of_libraries", libraries.code().size());
         InfoSections.field(text, "used_memory_functions", functionBytes);
-        InfoSections.field(text, "used_memory_scripts", evals.codeBytes() + functionBytes);
+        InfoSections.bytes(text, "used_memory_scripts", evals.codeBytes() + functionBytes);
     }
 
     /** The command with the flags that its script declares in place of its own (scriptFlagsToCmdFlags, script.c). */

@@ -34,7 +34,7 @@ abstract class ServerFrame implements ServerEnvironment {
         random = new NodeRandom(boot.seed());
         host = boot.host();
         nowMicros = boot.nowMicros();
-        clients = new ClientRegistry(this::emit, this::clientClosed, this::nowMillis);
+        clients = new ClientRegistry(this::emit, this::clientClosed, this::nowMillis, stats);
         onClientClosed(tracking::forget);
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.node;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -180,12 +181,14 @@ final class Transactions {
     }
 
     /** A command changed the dataset: its keys break the watches on them. */
-    void changed(int db, Command command, byte[][] args) {
+    void changed(int db, Command command, byte[][] args, byte @Nullable [] except) {
         if (watched.isEmpty()) {
             return;
         }
         for (byte[] key : changedKeys(command, args)) {
-            watched.touched(db, key);
+            if (!Arrays.equals(key, except)) {
+                watched.touched(db, key);
+            }
         }
     }
 

@@ -48,6 +48,11 @@ final class LonelyParts implements NodeParts {
             }
 
             @Override
+            public void reload(Client client, boolean fromAof) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
             public void appendOnlyChanged() {}
 
             @Override

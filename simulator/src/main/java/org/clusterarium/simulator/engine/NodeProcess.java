@@ -10,6 +10,7 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LinkTable;
 import org.clusterarium.embeddednode.core.NodeCore;
+import org.clusterarium.embeddednode.core.StoredDataset;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.network.SimulatedConnection;
 
@@ -198,6 +199,13 @@ final class NodeProcess {
             case Effect.RunScript script -> later(new Input.ScriptEnded(script.script(), NO_SUCH_PROGRAM));
             case Effect.KillScript script -> {
                 // None ever runs.
+            }
+            case Effect.ReadDataset read -> {
+                StoredDataset stored = node.disk().dataset();
+                later(new Input.DatasetFound(
+                        read.aof()
+                                ? new StoredDataset(null, stored.aof())
+                                : new StoredDataset(stored.rdb(), List.of())));
             }
             case Effect.ReadAclFile read -> later(new Input.AclFileRead(null, NO_ACL_FILE));
             case Effect.SaveAclFile save -> later(new Input.AclFileSaved(NO_ACL_FILE));

@@ -118,6 +118,7 @@ public final class TraceRecorder implements SimulationObserver {
             case Effect.CompleteImage complete -> hash.add(123).add(complete.image());
             case Effect.AbandonImage abandon -> hash.add(124).add(abandon.image());
             case Effect.RewriteConfigFile rewrite -> hash.add(114).add(rewrite.text());
+            case Effect.ReadDataset read -> hash.add(read.aof() ? 140 : 141);
             case Effect.ReadAclFile read -> hash.add(121);
             case Effect.SaveAclFile save -> hash.add(122).add(save.text());
             case Effect.RunScript script -> hash.add(134).add(String.join(" ", script.command()));

@@ -75,7 +75,10 @@ public final class FaultLab implements BeforeAllCallback, AfterAllCallback {
         String failures = play(work).stream()
                 .filter(outcome -> !limits.violations(outcome).isEmpty())
                 .map(outcome -> outcome.summary() + ". " + String.join(" ", limits.violations(outcome)) + "\n  "
-                        + String.join("\n  ", outcome.why()))
+                        + String.join("\n  ", outcome.why())
+                        + outcome.errors().stream()
+                                .map(error -> "\n  " + error.count() + " × " + error.text())
+                                .collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
         if (!failures.isEmpty()) {
             throw new AssertionError(failures);

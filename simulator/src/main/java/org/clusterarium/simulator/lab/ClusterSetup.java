@@ -10,15 +10,15 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.scenario.ClusterLayout;
 
 /** Nodes of a cluster, which meet. */
-record ClusterSetup(LabOptions options, List<Candidate> nodes) implements LabSetup {
+record ClusterSetup(LabOptions options, List<Candidate> nodes, LabTransport transport) implements LabSetup {
     @Override
     public LabCore server(NodeAddress address, Path folder) {
-        return LabCore.ofCluster(folder, options);
+        return transport.serving(LabCore.ofCluster(folder, options));
     }
 
     @Override
     public NodeId identify(NodeAddress server) throws IOException {
-        try (OperatorConnection connection = new OperatorConnection(server)) {
+        try (OperatorConnection connection = new OperatorConnection(server, transport)) {
             return new NodeId(connection.call("CLUSTER", "MYID").text());
         }
     }
@@ -27,7 +27,7 @@ record ClusterSetup(LabOptions options, List<Candidate> nodes) implements LabSet
     public void form(BiConsumer<NodeAddress, NodeId> identified)
             throws IOException, InterruptedException, LabStartException {
         if (options.isFormed()) {
-            LabFormation.form(ClusterLayout.plan(nodes, options.replicas()), identified);
+            LabFormation.form(ClusterLayout.plan(nodes, options.replicas()), transport, identified);
         } else {
             for (Candidate node : nodes) {
                 identified.accept(node.address(), identify(node.address()));

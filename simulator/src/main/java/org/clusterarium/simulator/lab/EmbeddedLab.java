@@ -56,10 +56,11 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private final Thread hook = new Thread(this::release, "lab-shutdown");
     private boolean released;
 
-    private EmbeddedLab(LabOptions options, LabAddresses addresses, TempFolder folder) throws IOException {
+    private EmbeddedLab(LabOptions options, LabAddresses addresses, LabTransport transport, TempFolder folder)
+            throws IOException {
         this.setup = options.sentinels() > 0
-                ? new SentinelSetup(options, addresses)
-                : new ClusterSetup(options, addresses.nodes());
+                ? new SentinelSetup(options, addresses, transport)
+                : new ClusterSetup(options, addresses.nodes(), transport);
         this.addresses = addresses;
         this.folder = folder;
         hosts = addresses.hosts().stream().map(LabHost::new).toList();
@@ -87,8 +88,13 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
      * @throws LabStartException with the reason and a way out; nothing is left behind then
      */
     public static EmbeddedLab start(LabOptions options) throws LabStartException {
+        return start(options, LabTransport.PLAIN);
+    }
+
+    /** As {@link #start(LabOptions)}, also with TLS. */
+    public static EmbeddedLab start(LabOptions options, LabTransport transport) throws LabStartException {
         LabAddresses addresses = LabAddresses.choose(options);
-        EmbeddedLab lab = create(options, addresses);
+        EmbeddedLab lab = create(options, addresses, transport);
         boolean started = false;
         try {
             Runtime.getRuntime().addShutdownHook(lab.hook);
@@ -111,9 +117,10 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         }
     }
 
-    private static EmbeddedLab create(LabOptions options, LabAddresses addresses) throws LabStartException {
+    private static EmbeddedLab create(LabOptions options, LabAddresses addresses, LabTransport transport)
+            throws LabStartException {
         try {
-            return new EmbeddedLab(options, addresses, TempFolder.create());
+            return new EmbeddedLab(options, addresses, transport, TempFolder.create());
         } catch (IOException failure) {
             throw new LabStartException(
                     "No folder for the lab's files could be made: " + failure.getMessage(), failure);

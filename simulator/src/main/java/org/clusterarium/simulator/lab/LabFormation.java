@@ -22,13 +22,15 @@ public final class LabFormation {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final ClusterLayout layout;
+    private final LabTransport transport;
     private final List<OperatorConnection> connections = new ArrayList<>();
     private final Map<NodeAddress, NodeId> ids = new LinkedHashMap<>();
     private final long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
     private long introducedNanos = System.nanoTime();
 
-    private LabFormation(ClusterLayout layout) {
+    private LabFormation(ClusterLayout layout, LabTransport transport) {
         this.layout = layout;
+        this.transport = transport;
     }
 
     /**
@@ -36,9 +38,9 @@ public final class LabFormation {
      *
      * @param identified told of every node's id before any bus message is sent
      */
-    public static void form(ClusterLayout layout, BiConsumer<NodeAddress, NodeId> identified)
+    public static void form(ClusterLayout layout, LabTransport transport, BiConsumer<NodeAddress, NodeId> identified)
             throws IOException, InterruptedException, LabStartException {
-        LabFormation formation = new LabFormation(layout);
+        LabFormation formation = new LabFormation(layout, transport);
         try {
             formation.claim(identified);
             formation.introduce(layout::meets);
@@ -55,7 +57,7 @@ public final class LabFormation {
 
     private void claim(BiConsumer<NodeAddress, NodeId> identified) throws IOException, LabStartException {
         for (NodeAddress member : layout.members()) {
-            OperatorConnection connection = new OperatorConnection(member);
+            OperatorConnection connection = new OperatorConnection(member, transport);
             connections.add(connection);
             NodeId id = new NodeId(connection.call("CLUSTER", "MYID").text());
             ids.put(member, id);

@@ -21,7 +21,12 @@ public final class OperatorConnection implements Closeable {
 
     /** @throws IOException if the node does not accept the connection within 5 s */
     public OperatorConnection(NodeAddress node) throws IOException {
-        socket = new Socket();
+        this(node, LabTransport.PLAIN);
+    }
+
+    /** As {@link #OperatorConnection(NodeAddress)}, for a lab that may use TLS. */
+    public OperatorConnection(NodeAddress node, LabTransport transport) throws IOException {
+        socket = transport.newSocket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         try {

@@ -18,8 +18,10 @@ final class SentinelSetup implements LabSetup {
     private final LabOptions options;
     private final LabAddresses addresses;
     private final SentinelFiles files;
+    private final LabTransport transport;
 
-    SentinelSetup(LabOptions options, LabAddresses addresses) {
+    SentinelSetup(LabOptions options, LabAddresses addresses, LabTransport transport) {
+        this.transport = transport;
         this.options = options;
         this.addresses = addresses;
         this.files = new SentinelFiles(options, addresses);
@@ -32,12 +34,14 @@ final class SentinelSetup implements LabSetup {
 
     @Override
     public LabCore server(NodeAddress address, Path folder) {
-        return LabCore.ofServer(folder.resolve("redis.conf"), files.server(address, place(address, folder)), options);
+        return transport.serving(
+                LabCore.ofServer(folder.resolve("redis.conf"), files.server(address, place(address, folder)), options));
     }
 
     @Override
     public LabCore sentinel(NodeAddress address, Path folder) {
-        return LabCore.ofSentinel(folder.resolve("sentinel.conf"), files.sentinel(address, place(address, folder)));
+        return transport.serving(
+                LabCore.ofSentinel(folder.resolve("sentinel.conf"), files.sentinel(address, place(address, folder))));
     }
 
     private static String place(NodeAddress address, Path folder) {
@@ -56,7 +60,7 @@ final class SentinelSetup implements LabSetup {
         addresses.nodes().forEach(node -> identified.accept(node.address(), AddressId.of(node.address())));
         long deadline = System.nanoTime() + LIMIT_NANOS;
         for (Candidate sentinel : addresses.sentinels()) {
-            try (OperatorConnection connection = new OperatorConnection(sentinel.address())) {
+            try (OperatorConnection connection = new OperatorConnection(sentinel.address(), transport)) {
                 identified.accept(
                         sentinel.address(),
                         new NodeId(connection.call("SENTINEL", "MYID").text()));

@@ -18,6 +18,7 @@ import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabFormation;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.lab.LabTransport;
 import org.clusterarium.simulator.lab.TempFolder;
 import org.clusterarium.simulator.labtest.Server.State;
 import org.clusterarium.simulator.scenario.ClusterLayout;
@@ -58,7 +59,8 @@ final class Testbed implements AutoCloseable {
             for (Server server : servers) {
                 relay.listen(server, server.announced().busPort());
             }
-            LabFormation.form(ClusterLayout.plan(addresses.nodes(), options.replicas()), (address, id) -> {});
+            LabFormation.form(
+                    ClusterLayout.plan(addresses.nodes(), options.replicas()), LabTransport.PLAIN, (address, id) -> {});
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.simulator.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +14,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.clusterarium.simulator.labtest.Endpoints;
 import org.clusterarium.simulator.labtest.LabTestOptions;
+import org.clusterarium.simulator.labtest.RepeatedWork;
+import org.clusterarium.simulator.survival.Limits;
 import org.clusterarium.simulator.survival.Outcome;
 import org.clusterarium.simulator.survival.TestedFault;
 import org.junit.jupiter.api.Nested;
@@ -32,6 +35,27 @@ class FaultLabTest {
             assertThat(System.getProperty("spring.data.redis.cluster.nodes"))
                     .isEqualTo(LAB.endpoints().nodeList());
             compare(LAB);
+        }
+    }
+
+    @Nested
+    class WithLimits {
+        @RegisterExtension
+        static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT.withFaults(TestedFault.FULL_MEMORY));
+
+        private final RepeatedWork.Work work = () -> send(LAB.endpoints(), 0, "INCR", "visits");
+
+        @Test
+        void anOutageAboveTheLimitFailsWithItsReason() {
+            assertThatThrownBy(() -> LAB.assertSurvives(new Limits(500, 0), work))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContainingAll("Full memory: failed for", "the limit is 0.5 s", "OOM");
+        }
+
+        @Test
+        @Tag("nightly")
+        void anOutageBelowTheLimitPasses() {
+            LAB.assertSurvives(new Limits(60_000, 0), work);
         }
     }
 

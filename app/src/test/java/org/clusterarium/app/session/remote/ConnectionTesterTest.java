@@ -15,7 +15,6 @@ import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.storage.Audits;
-import org.clusterarium.app.support.Certificates;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -31,6 +30,7 @@ import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.testservers.Certificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -151,7 +151,7 @@ public final class BlockedClients {
         places.forEach(place ->
                 byKey.computeIfAbsent(place, any -> new LinkedHashSet<>()).add(one));
         node.clients().block(client);
-        client.endBlock = error -> endFromOutside(one, error);
+        client.endBlock = error -> endWith(one, error);
     }
 
     /** A command changed these keys. */
@@ -167,6 +167,16 @@ public final class BlockedClients {
     /** A database was emptied or exchanged with another. */
     public void cleared(int db) {
         byKey.keySet().stream().filter(place -> place.db == db).forEach(ready::add);
+    }
+
+    /** Its line of INFO clients. */
+    public void info(StringBuilder text) {
+        InfoSections.field(
+                text,
+                "clients_in_timeout_table",
+                waiting.values().stream()
+                        .filter(one -> one.untilMillis != Long.MAX_VALUE)
+                        .count());
     }
 
     /** Whether no client waits. */
@@ -191,8 +201,7 @@ public final class BlockedClients {
         Value value = entry == null ? null : entry.value();
         String refusal = one.resumption.refusal(value);
         if (refusal != null) {
-            one.client.reply().error(refusal);
-            end(one);
+            endWith(one, refusal);
         } else if (value != null && value.type() == one.type) {
             tryAgain(one, one.resumption.again(place.key));
         }
@@ -227,11 +236,9 @@ public final class BlockedClients {
         for (Waiting one : List.copyOf(waiting.values())) {
             String refusal = refusal(one);
             if (refusal != null) {
-                one.client.reply().error(refusal);
-                end(one);
+                endWith(one, refusal);
             } else if (node.nowMillis() >= one.untilMillis) {
-                one.client.reply().nullArray();
-                end(one);
+                endWith(one, null);
             }
         }
     }
@@ -244,12 +251,13 @@ public final class BlockedClients {
         return node.replication().isReplica() && !one.onReplica ? BECAME_REPLICA : null;
     }
 
-    /** CLIENT UNBLOCK: ends a wait with that error, or for null as its timeout would. */
-    private void endFromOutside(Waiting one, @Nullable String error) {
+    /** Ends a wait with that error, or for null as its timeout would. */
+    private void endWith(Waiting one, @Nullable String error) {
         if (error == null) {
             one.client.reply().nullArray();
         } else {
             one.client.reply().error(error);
+            node.stats().error(error.split(" ", 2)[0]);
         }
         end(one);
     }

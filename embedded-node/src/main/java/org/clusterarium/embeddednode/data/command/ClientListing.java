@@ -74,11 +74,11 @@ public final class ClientListing {
         return client.reply().capacity() + queuedBytes(client) + bytes(client.waiting) + bytes(client.running);
     }
 
-    private static long bytes(Collection<byte[][]> commands) {
+    static long bytes(Collection<byte[][]> commands) {
         return commands.stream().mapToLong(ClientListing::bytes).sum();
     }
 
-    private static long bytes(byte[][] command) {
+    static long bytes(byte[][] command) {
         long bytes = 0;
         for (byte[] argument : command) {
             bytes += argument.length;
@@ -92,7 +92,7 @@ public final class ClientListing {
         flags.append(client.isMasterLink ? "M" : "");
         flags.append(client.isSubscriber() ? "P" : "");
         flags.append(client.transaction != null ? "x" : "");
-        flags.append(client.blocked ? "b" : "");
+        flags.append(client.isWaiting() ? "b" : "");
         TrackingMode tracking = client.tracking;
         if (tracking != null) {
             flags.append('t').append(tracking.brokenRedirect ? "R" : "").append(tracking.broadcast ? "B" : "");

@@ -2,42 +2,86 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.Effect;
+import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.data.keyspace.Database;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
+import org.clusterarium.embeddednode.data.keyspace.Entry;
+import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
+import org.clusterarium.embeddednode.data.keyspace.StringValue;
 
-/** DEBUG as far as tools ask for it. */
+/** DEBUG as far as tools and test suites ask for it. It shows nothing of the internals of redis-server. */
 public final class DebugCommands {
     private static final double MICROS_PER_SECOND = 1_000_000;
     private static final double MOST_SECONDS = 3600 * 24;
+    private static final int ANY_NUMBER = -1;
+
+    /** @param arguments how many follow its name */
+    private record Subcommand(String name, int arguments, String help, Consumer<CommandCall> handler) {
+        boolean matches(byte[][] args) {
+            return Arguments.is(args[1], name) && (arguments == ANY_NUMBER || args.length == 2 + arguments);
+        }
+    }
 
     private final NodeEnvironment node;
+    private final Databases keyspace;
+    private final Function<byte[], String> sha1;
+    private boolean isAllowedInScripts;
+    private final List<Subcommand> subcommands = List.of(
+            new Subcommand("digest", 0, ": A digest of all keys.", this::digest),
+            new Subcommand("digest-value", ANY_NUMBER, " <key> ...: A digest of each value.", this::digestValues),
+            new Subcommand("help", 0, ": This text.", this::help),
+            new Subcommand("loadaof", 0, ": Replace all keys by those of the AOF.", call -> reload(call, true)),
+            new Subcommand("log", 1, " <message>: Write to the log.", this::log),
+            new Subcommand("object", 1, " <key>: Encoding and size of a value, also of an expired one.", this::object),
+            new Subcommand(
+                    "populate",
+                    ANY_NUMBER,
+                    " <count> [<prefix> [<size>]]: Make string keys, on this node only.",
+                    this::populate),
+            new Subcommand("protocol", 1, " <type>: A reply of that type.", ProtocolSamples::reply),
+            new Subcommand(
+                    "quicklist-packed-threshold",
+                    1,
+                    " <size>: No effect, because lists have only one form.",
+                    call -> call.reply().ok()),
+            new Subcommand("reload", 0, ": Save the RDB file and load it.", call -> reload(call, false)),
+            new Subcommand(
+                    "set-active-expire", 1, " <0|1>: With 0, keys expire only when used.", this::setActiveExpire),
+            new Subcommand(
+                    "set-disable-deny-scripts", 1, " <0|1>: With 1, scripts may send DEBUG.", this::allowInScripts),
+            new Subcommand("sleep", 1, " <seconds>: Stop the node. Decimals allowed.", this::sleep));
 
-    public DebugCommands(NodeEnvironment node) {
+    /** @param sha1 as hexadecimal digits */
+    public DebugCommands(NodeEnvironment node, Databases keyspace, Function<byte[], String> sha1) {
         this.node = node;
+        this.keyspace = keyspace;
+        this.sha1 = sha1;
     }
 
     public List<CommandSpec> debugSpecs() {
         return List.of(command("debug", this::debug));
     }
 
-    private void debug(CommandCall call) {
-        byte[][] args = call.args();
-        if (Arguments.is(args[1], "sleep") && args.length == 3) {
-            sleep(call);
-        } else if (Arguments.is(args[1], "help") && args.length == 2) {
-            call.reply().array(2);
-            call.reply().simple("DEBUG SLEEP <seconds>");
-            call.reply().simple("    Stop the node for that many seconds. Decimals allowed.");
-        } else {
-            throw CommandError.subcommandSyntax("debug", args[1]);
-        }
+    /** Whether a script may send this command, although its flags forbid that. */
+    public boolean allowsInScripts(Command command) {
+        return isAllowedInScripts && command.spec().name().equals("debug");
     }
 
-    private void sleep(CommandCall call) {
+    private void allowInScripts(CommandCall call) {
+        isAllowedInScripts = Arguments.integer(call.args()[2]) != 0;
+        call.reply().ok();
+    }
+
+    private void debug(CommandCall call) {
         String allowed = node.config().get(Directives.ENABLE_DEBUG_COMMAND);
         boolean local = call.client().remoteAddress().startsWith("127.");
         if (!allowed.equals("yes") && !(allowed.equals("local") && local)) {
@@ -45,6 +89,81 @@ public final class DebugCommands {
                     "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you can run it from a "
                             + "local connection, otherwise you need to set this option in the configuration file, and then restart the server.");
         }
+        subcommands.stream()
+                .filter(subcommand -> subcommand.matches(call.args()))
+                .findFirst()
+                .orElseThrow(() -> CommandError.subcommandSyntax("debug", call.args()[1]))
+                .handler()
+                .accept(call);
+    }
+
+    private void help(CommandCall call) {
+        call.reply().array(subcommands.size());
+        subcommands.forEach(subcommand -> call.reply().simple("DEBUG " + subcommand.name() + subcommand.help()));
+    }
+
+    private void digest(CommandCall call) {
+        call.reply().simple(new DatasetDigest(sha1).ofAll(keyspace));
+    }
+
+    private void digestValues(CommandCall call) {
+        Database database = keyspace.db(call.client().db);
+        List<String> digests = Arrays.stream(call.args(), 2, call.args().length)
+                .map(key -> new DatasetDigest(sha1).ofValue(database, database.peek(key)))
+                .toList();
+        call.reply().array(digests.size());
+        digests.forEach(call.reply()::simple);
+    }
+
+    private void object(CommandCall call) {
+        keyspace.mode(ExpiryMode.IGNORE);
+        Entry entry = keyspace.db(call.client().db).peek(call.args()[2]);
+        if (entry == null) {
+            throw new CommandError("ERR no such key");
+        }
+        call.reply().simple("Value refcount:1 encoding:" + entry.value().encoding() + " memory:" + entry.memoryBytes());
+    }
+
+    private void populate(CommandCall call) {
+        byte[][] args = call.args();
+        if (args.length < 3 || args.length > 5) {
+            throw CommandError.subcommandSyntax("debug", args[1]);
+        }
+        long count = Arguments.integer(args[2]);
+        String prefix = args.length > 3 ? Arguments.text(args[3]) : "key";
+        long size = args.length > 4 ? Arguments.integer(args[4]) : 0;
+        if (count < 0 || size < 0 || size > node.config().get(Directives.PROTO_MAX_BULK_LEN)) {
+            throw new CommandError("ERR value is out of range, must be positive");
+        }
+        Database database = keyspace.db(call.client().db);
+        for (long number = 0; number < count; number++) {
+            byte[] key = Arguments.bytes(prefix + ":" + number);
+            byte[] value = Arguments.bytes("value:" + number);
+            if (database.peek(key) == null) {
+                database.set(key, new StringValue(size == 0 ? value : Arrays.copyOf(value, (int) size)));
+            }
+        }
+        call.reply().ok();
+    }
+
+    private void reload(CommandCall call, boolean fromAof) {
+        if (call.inTransaction()) {
+            throw new CommandError("ERR This node cannot load its files inside a transaction");
+        }
+        node.persistence().reload(call.client(), fromAof);
+    }
+
+    private void log(CommandCall call) {
+        node.log(LogLevel.WARNING, "DEBUG LOG: " + Arguments.text(call.args()[2]));
+        call.reply().ok();
+    }
+
+    private void setActiveExpire(CommandCall call) {
+        keyspace.expireActively(Arguments.integer(call.args()[2]) != 0);
+        call.reply().ok();
+    }
+
+    private void sleep(CommandCall call) {
         double seconds;
         try {
             seconds = Double.parseDouble(Arguments.text(call.args()[2]));
@@ -54,7 +173,9 @@ public final class DebugCommands {
         if (!(seconds >= 0 && seconds <= MOST_SECONDS)) {
             throw CommandError.syntax();
         }
-        node.emit(new Effect.Sleep((long) (seconds * MICROS_PER_SECOND)));
+        long micros = (long) (seconds * MICROS_PER_SECOND);
+        node.emit(new Effect.Sleep(micros));
+        call.sleeps(micros);
         call.reply().ok();
     }
 }

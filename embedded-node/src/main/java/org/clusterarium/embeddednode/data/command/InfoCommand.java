@@ -4,6 +4,7 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import static org.clusterarium.embeddednode.data.command.InfoSections.field;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +12,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.NodeStats;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
+import org.clusterarium.embeddednode.resp.DoubleText;
 
 /** INFO (genRedisInfoString, server.c) and MEMORY, with the fields that mean something in this node. */
 public final class InfoCommand {
@@ -53,7 +56,7 @@ public final class InfoCommand {
     private Map<String, Consumer<StringBuilder>> sections() {
         Map<String, Consumer<StringBuilder>> sections = new LinkedHashMap<>();
         sections.put("server", common::server);
-        sections.put("clients", common::clients);
+        sections.put("clients", this::clients);
         sections.put("memory", memory::info);
         sections.put("persistence", text -> text.append(node.persistence().infoSection()));
         sections.put("stats", this::stats);
@@ -82,6 +85,39 @@ public final class InfoCommand {
         return unit.equals("B") ? bytes + "B" : String.format(Locale.ROOT, "%.2f%s", value, unit);
     }
 
+    private void clients(StringBuilder text) {
+        common.clients(text);
+        ClusterService cluster = node.cluster();
+        field(text, "cluster_connections", cluster == null ? 0 : cluster.linkCount());
+    }
+
+    /** Of the keys that have an expiry, those that are expired and still stored. Estimated. */
+    private double stalePercent() {
+        double stale = 0;
+        long all = 0;
+        for (int db = 0; db < keyspace.databases(); db++) {
+            long keys = keyspace.volatileSize(db);
+            if (keys > 0) {
+                long[] sample = keyspace.db(db).expirySample();
+                stale += (double) keys
+                        * Arrays.stream(sample)
+                                .filter(millis -> millis < node.nowMillis())
+                                .count()
+                        / sample.length;
+                all += keys;
+            }
+        }
+        return 100 * stale / Math.max(1, all);
+    }
+
+    private long averageTtlMillis(int db) {
+        return (long) Arrays.stream(keyspace.db(db).expirySample())
+                .mapToDouble(millis -> millis - node.nowMillis())
+                .filter(left -> left > 0)
+                .average()
+                .orElse(0);
+    }
+
     private void stats(StringBuilder text) {
         common.traffic(text);
         field(text, "sync_full", stats.fullSynchronisations());
@@ -92,10 +128,14 @@ public final class InfoCommand {
             field(text, version.isValkey() ? "expired_fields" : "expired_subkeys", keyspace.expiredFields());
         }
         field(text, "expired_keys", keyspace.expiredKeys());
-        field(text, "evicted_keys", 0);
+        field(text, "expired_stale_perc", DoubleText.fixed(stalePercent(), 2));
+        field(text, "expired_time_cap_reached_count", stats.expireLimitsReached());
+        field(text, "expire_cycle_cpu_milliseconds", stats.expireMillis());
+        field(text, "evicted_keys", keyspace.evictedKeys());
         field(text, "keyspace_hits", keyspace.hits());
         field(text, "keyspace_misses", keyspace.misses());
         common.audience(text);
+        field(text, "unexpected_error_replies", stats.unexpectedErrors());
         InfoSections.never(
                 text,
                 "evicted_clients total_eviction_exceeded_time current_eviction_exceeded_time latest_fork_usec total_forks");
@@ -137,7 +177,8 @@ public final class InfoCommand {
                         .append(keys)
                         .append(",expires=")
                         .append(keyspace.volatileSize(db))
-                        .append(",avg_ttl=0");
+                        .append(",avg_ttl=")
+                        .append(averageTtlMillis(db));
                 if (version.isNewerThanRedis7()) {
                     text.append(version.isValkey() ? ",keys_with_volatile_items=" : ",subexpiry=")
                             .append(keyspace.expiringHashes(db));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.core.Client;
@@ -20,6 +21,7 @@ public final class InfoSections {
     /** How often a driver sends a tick. The directive {@code hz} does not change that. */
     private static final int TICKS_PER_SECOND = 10;
 
+    private static final long LRU_CLOCK_PERIOD = 1 << 24;
     private static final long SECONDS_PER_DAY = 86_400;
 
     private final ServerEnvironment node;
@@ -71,6 +73,12 @@ public final class InfoSections {
         text.append(name).append(':').append(value).append("\r\n");
     }
 
+    /** A size, and the same for people. */
+    public static void bytes(StringBuilder text, String name, long bytes) {
+        field(text, name, bytes);
+        field(text, name + "_human", InfoCommand.human(bytes));
+    }
+
     /** Counters of things that this node never does, such as forks. The names are separated by spaces. */
     static void never(StringBuilder text, String names) {
         Arrays.stream(names.split(" ")).forEach(name -> field(text, name, 0));
@@ -86,17 +94,22 @@ public final class InfoSections {
             field(text, "valkey_version", version.version());
             field(text, "valkey_release_stage", "ga");
         }
+        // as redis-server that was not built from git
+        field(text, "redis_git_sha1", "00000000");
+        never(text, "redis_git_dirty");
         field(text, "clusterarium_version", HostFacts.VERSION);
         field(text, version.isValkey() ? "server_mode" : "redis_mode", node.mode());
         field(text, "os", host.operatingSystem());
         field(text, "arch_bits", 64);
         field(text, "process_id", host.processId());
         field(text, "run_id", runId);
-        field(text, "tcp_port", node.config().get(Directives.PORT));
+        field(text, "tcp_port", Directives.TLS.anyPort(node.config()));
         field(text, "server_time_usec", node.nowMicros());
         field(text, "uptime_in_seconds", uptime);
         field(text, "uptime_in_days", uptime / SECONDS_PER_DAY);
         field(text, "hz", TICKS_PER_SECOND);
+        field(text, "configured_hz", node.config().get(Directives.HZ));
+        field(text, "lru_clock", node.nowMicros() / MICROS_PER_SECOND % LRU_CLOCK_PERIOD);
         field(text, "process_supervised", "no");
         never(text, "io_threads_active");
         field(text, "executable", host.executable());
@@ -114,8 +127,16 @@ public final class InfoSections {
         field(text, "maxclients", node.config().get(Directives.MAXCLIENTS));
         field(
                 text,
+                "client_recent_max_input_buffer",
+                most(client -> ClientListing.bytes(client.waiting) + ClientListing.bytes(client.running)));
+        field(
+                text,
+                "client_recent_max_output_buffer",
+                most(client -> client.reply().peak()));
+        field(
+                text,
                 "blocked_clients",
-                node.clients().all().stream().filter(InfoSections::isBlocked).count());
+                node.clients().all().stream().filter(Client::isWaiting).count());
         field(
                 text,
                 "tracking_clients",
@@ -124,8 +145,8 @@ public final class InfoSections {
                         .count());
     }
 
-    private static boolean isBlocked(Client client) {
-        return client.blocked;
+    private long most(ToLongFunction<Client> bytes) {
+        return node.clients().all().stream().mapToLong(bytes).max().orElse(0);
     }
 
     /** The beginning of the section {@code stats}: connections and commands. */
@@ -134,13 +155,21 @@ public final class InfoSections {
         field(text, "total_connections_received", stats.connections());
         field(text, "total_commands_processed", stats.commands());
         field(text, "instantaneous_ops_per_sec", stats.opsPerSecond());
-        field(text, "total_net_input_bytes", stats.inputBytes());
+        field(text, "total_net_input_bytes", stats.inputBytes() + stats.replicationInput.bytes());
         field(text, "total_net_output_bytes", stats.outputBytes());
-        field(text, "instantaneous_input_kbps", DoubleText.fixed(stats.inputBytesPerSecond() / 1024.0, 2));
-        field(text, "instantaneous_output_kbps", DoubleText.fixed(stats.outputBytesPerSecond() / 1024.0, 2));
+        field(text, "total_net_repl_input_bytes", stats.replicationInput.bytes());
+        field(text, "total_net_repl_output_bytes", stats.replicationOutput.bytes());
+        rate(text, "input", stats.inputBytesPerSecond() + stats.replicationInput.bytesPerSecond());
+        rate(text, "output", stats.outputBytesPerSecond());
+        rate(text, "input_repl", stats.replicationInput.bytesPerSecond());
+        rate(text, "output_repl", stats.replicationOutput.bytesPerSecond());
         field(text, "total_reads_processed", stats.reads());
         field(text, "total_writes_processed", stats.writes());
         field(text, "rejected_connections", stats.rejectedConnections());
+    }
+
+    private static void rate(StringBuilder text, String name, long bytesPerSecond) {
+        field(text, "instantaneous_" + name + "_kbps", DoubleText.fixed(bytesPerSecond / 1024.0, 2));
     }
 
     /** The end of the section {@code stats}: subscribers and errors. */
@@ -153,7 +182,10 @@ public final class InfoSections {
 
     /** The section {@code cpu}. */
     public void cpu(StringBuilder text) {
-        double seconds = host.cpuMicros() / (double) MICROS_PER_SECOND;
-        field(text, "used_cpu_user", String.format(Locale.ROOT, "%.6f", seconds));
+        host.cpuMicros()
+                .forEach((kind, micros) -> field(
+                        text,
+                        "used_cpu_" + kind,
+                        String.format(Locale.ROOT, "%.6f", micros / (double) MICROS_PER_SECOND)));
     }
 }

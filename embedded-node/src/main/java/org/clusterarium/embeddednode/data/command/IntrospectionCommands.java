@@ -95,20 +95,19 @@ public final class IntrospectionCommands {
             throw CommandError.syntax();
         }
         List<String> names = new ArrayList<>();
-        collect(table(), wanted, args.length > 2, names);
+        collect(table(), wanted, names);
         call.reply().set(names.size());
         names.forEach(call.reply()::bulk);
     }
 
-    /** A filter looks at sub-commands too (commandListWithFilter, server.c). */
-    private static void collect(CommandTable rows, Predicate<Command> wanted, boolean nested, List<String> names) {
+    private static void collect(CommandTable rows, Predicate<Command> wanted, List<String> names) {
         for (Command command : rows.all()) {
             if (wanted.test(command)) {
                 names.add(command.spec().name());
             }
             CommandTable children = command.children();
-            if (nested && children != null) {
-                collect(children, wanted, true, names);
+            if (children != null) {
+                collect(children, wanted, names);
             }
         }
     }

@@ -29,7 +29,7 @@ public final class KeyspaceEvents implements Databases.EventListener {
             return;
         }
         if (kind != EventClass.NEW && kind != EventClass.KEY_MISS && !event.startsWith("xgroup-")) {
-            tracking.changed(key, kind == EventClass.EXPIRED);
+            tracking.changed(key, kind == EventClass.EXPIRED || kind == EventClass.EVICTED);
         }
         String wanted = config.get(Directives.NOTIFY_KEYSPACE_EVENTS);
         if (kind.isIn(wanted)) {

@@ -19,7 +19,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** LATENCY and INFO latencystats (latency.c). Its only events are slow commands: this node does not fork or evict. */
+/** LATENCY and INFO latencystats (latency.c). Its only events are slow commands: this node does not fork. */
 public final class LatencyMonitor {
     private static final int MOST_SAMPLES = 160;
 

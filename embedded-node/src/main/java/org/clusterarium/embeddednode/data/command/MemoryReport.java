@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.InfoSections.bytes;
 import static org.clusterarium.embeddednode.data.command.InfoSections.field;
 
 import org.clusterarium.embeddednode.config.Directives;
@@ -53,11 +54,6 @@ final class MemoryReport {
         return 100.0 * part / Math.max(1, whole);
     }
 
-    private static void bytes(StringBuilder text, String name, long bytes) {
-        field(text, name, bytes);
-        field(text, name + "_human", InfoCommand.human(bytes));
-    }
-
     void info(StringBuilder text) {
         Use use = measure();
         bytes(text, "used_memory", use.total());
@@ -67,13 +63,14 @@ final class MemoryReport {
         field(text, "used_memory_overhead", use.overhead());
         field(text, "used_memory_dataset", use.dataset());
         field(text, "used_memory_dataset_perc", DoubleText.fixed(percent(use.dataset(), use.total()), 2) + "%");
+        field(text, "mem_not_counted_for_evict", use.overhead());
         field(text, "mem_clients_normal", use.clients());
         field(text, "mem_clients_slaves", use.replicas());
         field(text, "mem_replication_backlog", use.backlog());
         field(text, "mem_total_replication_buffers", use.backlog());
         bytes(text, "total_system_memory", host.systemMemoryBytes());
         bytes(text, "maxmemory", node.config().get(Directives.MAXMEMORY));
-        field(text, "maxmemory_policy", "noeviction");
+        field(text, "maxmemory_policy", node.config().get(Directives.MAXMEMORY_POLICY));
         field(text, "mem_allocator", "jvm");
         InfoSections.never(text, "active_defrag_running lazyfree_pending_objects lazyfreed_objects");
     }

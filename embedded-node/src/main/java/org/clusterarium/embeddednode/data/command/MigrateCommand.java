@@ -33,6 +33,11 @@ public final class MigrateCommand {
         this.connections = new PeerConnections(node);
     }
 
+    /** Its line of INFO stats. */
+    public void info(StringBuilder text) {
+        InfoSections.field(text, "migrate_cached_sockets", connections.size());
+    }
+
     public List<CommandSpec> specs() {
         return List.of(command("migrate", MigrateRequest::keys, this::migrate));
     }

@@ -55,6 +55,10 @@ final class PeerConnections {
         return known;
     }
 
+    int size() {
+        return peers.size();
+    }
+
     void close(Peer peer) {
         if (peers.remove(peer.name, peer)) {
             node.emit(new Effect.ClosePeerLink(peer.link));

@@ -67,9 +67,7 @@ public final class SetCommands {
         call.changed(1);
         if (expireAt >= 0) {
             db.expireAt(entry, expireAt);
-            if (options.unit != ExpiryTime.PXAT) {
-                call.propagateInstead(SET, args[1], args[2], PXAT, Arguments.bytes(expireAt));
-            }
+            call.propagateInstead(SET, args[1], args[2], PXAT, Arguments.bytes(expireAt));
         }
     }
 

@@ -97,6 +97,8 @@ public final class SetMemberCommands {
         }
         if (target.add(args[3])) {
             db(call).event(EventClass.SET, "sadd", args[2]);
+        } else {
+            call.keepWatchers(args[2]);
         }
         call.changed(1);
         call.reply().integer(1);

@@ -324,6 +324,11 @@ public final class Database {
         return sum[1] == 0 ? 0 : Math.round((double) sum[0] / sum[1] * table.size());
     }
 
+    /** Unix milliseconds at which some of the keys expire, for estimates. */
+    public long[] expirySample() {
+        return expiries.sample();
+    }
+
     void maintain(int buckets) {
         table.maintain(buckets);
     }
@@ -345,6 +350,11 @@ public final class Database {
     /** Whether an entry's time is over, in any mode. */
     public boolean isExpired(Entry entry) {
         return entry.heapIndex >= 0 && expiries.timeOf(entry) < all.nowMillis();
+    }
+
+    @Nullable
+    Entry randomVolatile(IntUnaryOperator random) {
+        return expiries.random(random);
     }
 
     /** Some entry by chance (the operator draws from 0 up to below its argument), null when there is none; may be an expired one. */

@@ -45,9 +45,11 @@ public final class Databases implements Keyspace {
     private @Nullable KeyspaceSnapshot snapshot;
     private int newestSnapshot;
     private long nowMillis;
+    private boolean expiresActively = true;
     private long hits;
     private long misses;
     private long expired;
+    private long evicted;
     private long expiredFields;
 
     /**
@@ -80,6 +82,7 @@ public final class Databases implements Keyspace {
         return frequency;
     }
 
+    /** Also told of evicted keys. */
     public void onExpired(KeyListener told) {
         listener = told;
     }
@@ -220,6 +223,17 @@ public final class Databases implements Keyspace {
         fieldsListener.accept(db, key, fields);
     }
 
+    void evicted(int db, byte[] key) {
+        evicted++;
+        listener.accept(db, key);
+        event(db, EventClass.EVICTED, "evicted", key);
+    }
+
+    /** Keys deleted for lack of memory. */
+    public long evictedKeys() {
+        return evicted;
+    }
+
     void countRead(boolean hit) {
         if (hit) {
             hits++;
@@ -259,6 +273,7 @@ public final class Databases implements Keyspace {
         hits = 0;
         misses = 0;
         expired = 0;
+        evicted = 0;
         expiredFields = 0;
     }
 
@@ -271,15 +286,25 @@ public final class Databases implements Keyspace {
         return bytes;
     }
 
-    /** Work for the timer: deletes expired keys when the mode is {@link ExpiryMode#DELETE}, and lets tables grow and shrink. */
-    public void cycle() {
+    /** Whether {@link #cycle} deletes expired keys. Lookups always do. */
+    public void expireActively(boolean wanted) {
+        expiresActively = wanted;
+    }
+
+    /**
+     * Work for the timer: deletes expired keys when the mode is {@link ExpiryMode#DELETE}, and lets tables grow and shrink.
+     *
+     * @return whether it stopped at its limit of keys
+     */
+    public boolean cycle() {
         int left = EXPIRED_PER_CYCLE;
         for (Database database : databases) {
             if (database != null) {
-                left -= mode == ExpiryMode.DELETE ? database.expireCycle(left) : 0;
+                left -= mode == ExpiryMode.DELETE && expiresActively ? database.expireCycle(left) : 0;
                 database.maintain(BUCKETS_PER_CYCLE);
             }
         }
+        return left <= 0;
     }
 
     @Override

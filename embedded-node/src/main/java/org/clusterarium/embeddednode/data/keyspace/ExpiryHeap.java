@@ -1,11 +1,13 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Entries with an expiry, the next one to expire on top: a binary heap in which each entry knows its place. */
 final class ExpiryHeap {
     private static final int SMALLEST = 8;
+    private static final int SAMPLES = 100;
 
     private long[] times = new long[SMALLEST];
     private @Nullable Entry[] entries = new @Nullable Entry[SMALLEST];
@@ -24,6 +26,19 @@ final class ExpiryHeap {
     @Nullable
     Entry dueAt(long millis) {
         return size > 0 && times[0] < millis ? entries[0] : null;
+    }
+
+    @Nullable
+    Entry random(IntUnaryOperator random) {
+        return size == 0 ? null : entries[random.applyAsInt(size)];
+    }
+
+    /** Up to about a hundred times, spread evenly over the heap. */
+    long[] sample() {
+        int step = Math.max(1, size / SAMPLES);
+        long[] sample = new long[size / step];
+        Arrays.setAll(sample, index -> times[index * step + step / 2]);
+        return sample;
     }
 
     /** Sets or replaces an entry's expiry. */

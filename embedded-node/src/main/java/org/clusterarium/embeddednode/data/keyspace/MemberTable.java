@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("unchecked")
 final class MemberTable<E extends Member> {
+    private static final int FAIR_CHAIN = 6;
     private static final int SMALLEST = 4;
     private static final int LARGEST = 1 << 30;
     private static final int EMPTY_BUCKETS_PER_STEP = 10;
@@ -233,7 +234,7 @@ final class MemberTable<E extends Member> {
         }
     }
 
-    /** Some entry by chance (the operator draws from 0 up to below its argument), null when there is none; those in short chains are a little more likely (dictGetRandomKey). */
+    /** Some entry by chance (the operator draws from 0 up to below its argument), null when there is none. Only entries of very long chains are less likely than others. */
     @Nullable
     E random(IntUnaryOperator random) {
         if (size == 0) {
@@ -244,19 +245,21 @@ final class MemberTable<E extends Member> {
         while (true) {
             int bucket = random.applyAsInt(buckets);
             Member first = bucket < table.length || to == null ? table[bucket] : to[bucket - table.length];
-            if (first != null) {
-                return (E) ofChain(first, random);
+            Member chosen = first == null ? null : ofChain(first, random);
+            if (chosen != null) {
+                return (E) chosen;
             }
         }
     }
 
-    private static Member ofChain(Member first, IntUnaryOperator random) {
+    /** Null more often for a shorter chain, whose entries would otherwise be preferred. */
+    private static @Nullable Member ofChain(Member first, IntUnaryOperator random) {
         int length = 0;
         for (Member at = first; at != null; at = at.next) {
             length++;
         }
         Member chosen = first;
-        for (int steps = random.applyAsInt(length); steps > 0 && chosen.next != null; steps--) {
+        for (int steps = random.applyAsInt(Math.max(length, FAIR_CHAIN)); steps > 0 && chosen != null; steps--) {
             chosen = chosen.next;
         }
         return chosen;

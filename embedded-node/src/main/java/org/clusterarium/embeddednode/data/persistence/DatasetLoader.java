@@ -44,8 +44,9 @@ final class DatasetLoader {
         LOADED_AOF_STARTS_OVER
     }
 
-    Outcome load(StoredDataset dataset) {
-        boolean appendOnly = node.config().get(Directives.APPENDONLY);
+    /** @param again whether the node runs already; it then keeps its replication history */
+    Outcome load(StoredDataset dataset, boolean again) {
+        boolean appendOnly = again || node.config().get(Directives.APPENDONLY);
         if (appendOnly && !dataset.aof().isEmpty()) {
             return loadAof(dataset.aof());
         }
@@ -56,7 +57,9 @@ final class DatasetLoader {
         try {
             RdbReader.Summary summary = RdbReader.read(rdb, node.keyspace().values(), skippingExpired());
             summary.loadLibraries(node.functions());
-            resumeHistory(summary);
+            if (!again) {
+                resumeHistory(summary);
+            }
             node.log(
                     LogLevel.NOTICE,
                     "Done loading RDB, keys loaded: " + node.keyspace().size() + ", keys expired: " + keysExpired

@@ -31,6 +31,7 @@ public final class PersistenceCore implements PersistenceService {
     private final RdbSaver saver;
     private final Shutdown shutdown;
     private final ConfigFileRewrites configFile;
+    private final Reload reload;
     private boolean loading;
     private boolean started;
     private DatasetLoader.Counts loaded = new DatasetLoader.Counts(0, 0);
@@ -42,6 +43,7 @@ public final class PersistenceCore implements PersistenceService {
         this.aof = new AppendOnlyFile(node, images);
         this.saver = new RdbSaver(node, images);
         this.shutdown = new Shutdown(node, saver);
+        this.reload = new Reload(node, images, saver);
         this.configFile = new ConfigFileRewrites(node);
     }
 
@@ -83,6 +85,11 @@ public final class PersistenceCore implements PersistenceService {
     }
 
     @Override
+    public void reload(Client client, boolean fromAof) {
+        reload.begin(client, fromAof);
+    }
+
+    @Override
     public void clientClosed(Client client) {
         shutdown.clientClosed(client);
     }
@@ -120,8 +127,13 @@ public final class PersistenceCore implements PersistenceService {
 
     private void load(StoredDataset dataset) {
         loading = true;
+        if (reload.isRunning()) {
+            reload.found(dataset);
+            loading = false;
+            return;
+        }
         DatasetLoader loader = new DatasetLoader(node);
-        DatasetLoader.Outcome outcome = loader.load(dataset);
+        DatasetLoader.Outcome outcome = loader.load(dataset, false);
         loading = false;
         if (outcome == DatasetLoader.Outcome.FAILED) {
             return;

@@ -24,6 +24,7 @@ public final class EvalCommands {
     private final Scripting scripting;
     private final Map<String, Script> cache = new HashMap<>();
     private long codeBytes;
+    private long compiledBytes;
 
     public EvalCommands(Scripting scripting) {
         this.scripting = scripting;
@@ -55,6 +56,11 @@ public final class EvalCommands {
     /** Bytes of the source code of the cached scripts. */
     public long codeBytes() {
         return codeBytes;
+    }
+
+    /** Bytes of their compiled code, estimated. */
+    public long compiledBytes() {
+        return compiledBytes;
     }
 
     /** What the script of EVAL or EVALSHA declares; null if it has no valid shebang or is unknown. */
@@ -128,6 +134,7 @@ public final class EvalCommands {
             }
             cache.put(digest, script);
             codeBytes += body.length;
+            compiledBytes += script.program().memoryBytes();
         }
         return script;
     }
@@ -145,6 +152,7 @@ public final class EvalCommands {
         }
         cache.clear();
         codeBytes = 0;
+        compiledBytes = 0;
         call.reply().ok();
     }
 }

@@ -57,6 +57,13 @@ public final class FunctionLibraries implements FunctionStore {
         return functions.size();
     }
 
+    /** Bytes of their compiled code and variables when they were loaded, estimated. */
+    public long compiledBytes() {
+        return functions.values().stream()
+                .mapToLong(function -> function.program().memoryBytes())
+                .sum();
+    }
+
     Collection<Library> all() {
         return libraries.values();
     }

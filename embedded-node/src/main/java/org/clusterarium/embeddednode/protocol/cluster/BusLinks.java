@@ -111,4 +111,8 @@ final class BusLinks {
         outbox.forEach(state.env::emit);
         outbox.clear();
     }
+
+    int size() {
+        return links.size();
+    }
 }

@@ -214,8 +214,8 @@ public final class ClusterCore implements ClusterService {
     }
 
     @Override
-    public String infoSection() {
-        return "cluster_enabled:1\r\n";
+    public int linkCount() {
+        return links.size();
     }
 
     @Override

@@ -18,7 +18,7 @@ final class MyselfTimer {
         myself.set(BusFlags.NOFAILOVER, state.config(Directives.CLUSTER_REPLICA_NO_FAILOVER));
         String announcedIp = state.config(Directives.CLUSTER_ANNOUNCE_IP);
         String ip = announcedIp.isEmpty() ? myself.address.ip() : announcedIp;
-        BusAddress address = new BusAddress(ip, clientPort(), 0, busPort());
+        BusAddress address = new BusAddress(ip, clientPort(), plaintextPort(), busPort());
         String hostname = state.config(Directives.CLUSTER_ANNOUNCE_HOSTNAME);
         String nodename = state.config(Directives.CLUSTER_ANNOUNCE_HUMAN_NODENAME);
         boolean changed = !address.equals(myself.address)
@@ -33,8 +33,25 @@ final class MyselfTimer {
     }
 
     private int clientPort() {
-        long announced = state.config(Directives.CLUSTER_ANNOUNCE_PORT);
-        return (int) (announced != 0 ? announced : state.config(Directives.PORT));
+        long announced = state.config(
+                announcesTlsPort() ? Directives.TLS.clusterAnnouncePort : Directives.CLUSTER_ANNOUNCE_PORT);
+        return announced != 0 ? (int) announced : ownPort();
+    }
+
+    /** 0 unless the cluster uses TLS. */
+    private int plaintextPort() {
+        return state.config(Directives.TLS.cluster)
+                ? state.config(announcesTlsPort() ? Directives.CLUSTER_ANNOUNCE_PORT : Directives.PORT)
+                        .intValue()
+                : 0;
+    }
+
+    private boolean announcesTlsPort() {
+        return state.config(Directives.TLS.cluster) && state.config(Directives.TLS.clusterAnnouncePort) != 0;
+    }
+
+    private int ownPort() {
+        return Directives.TLS.portFor(Directives.TLS.cluster, state.env.config());
     }
 
     private int busPort() {
@@ -43,6 +60,6 @@ final class MyselfTimer {
         if (announced != 0) {
             return (int) announced;
         }
-        return (int) (configured != 0 ? configured : state.config(Directives.PORT) + NodeAddress.BUS_PORT_OFFSET);
+        return (int) (configured != 0 ? configured : ownPort() + NodeAddress.BUS_PORT_OFFSET);
     }
 }

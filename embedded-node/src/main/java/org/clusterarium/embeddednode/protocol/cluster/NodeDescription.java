@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import java.util.Map;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.topology.SlotRange;
 
@@ -16,19 +17,19 @@ final class NodeDescription {
         this.state = state;
     }
 
-    String of(KnownNode node) {
+    String of(KnownNode node, Client client) {
         StringBuilder line = new StringBuilder(LINE);
-        append(line, node, "");
+        append(line, node, Endpoints.isPlaintext(state, client), "");
         return line.toString();
     }
 
     /** @param more what follows the address and host name */
-    private void append(StringBuilder line, KnownNode node, String more) {
+    private void append(StringBuilder line, KnownNode node, boolean isPlaintext, String more) {
         line.append(node.id.value())
                 .append(' ')
                 .append(node.address.ip())
                 .append(':')
-                .append(node.address.port())
+                .append(Endpoints.port(node, isPlaintext))
                 .append('@')
                 .append(node.address.busPort());
         if (!node.hostname.isEmpty() || !more.isEmpty()) {
@@ -63,10 +64,11 @@ final class NodeDescription {
     }
 
     /** All nodes, each line with a line end. */
-    String ofAll() {
+    String ofAll(Client client) {
+        boolean isPlaintext = Endpoints.isPlaintext(state, client);
         StringBuilder text = new StringBuilder(LINE * state.nodes().size());
         for (KnownNode node : state.nodes()) {
-            append(text, node, "");
+            append(text, node, isPlaintext, "");
             text.append('\n');
         }
         return text.toString();
@@ -80,7 +82,7 @@ final class NodeDescription {
         boolean hasShard =
                 !node.shardId.isEmpty() && state.config(Directives.ANSWER_AS).isNewerThanRedis7();
         StringBuilder line = new StringBuilder(LINE);
-        append(line, node, hasShard ? ",shard-id=" + node.shardId : "");
+        append(line, node, false, hasShard ? ",shard-id=" + node.shardId : "");
         return line.append('\n').toString();
     }
 }

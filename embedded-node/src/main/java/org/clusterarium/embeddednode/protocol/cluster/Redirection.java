@@ -50,14 +50,14 @@ final class Redirection {
             return TRY_AGAIN;
         }
         if (target != null && missing > 0 && !target.equals(state.myself)) {
-            return "ASK " + slot + " " + endpoint(target);
+            return "ASK " + slot + " " + endpoint(target, client);
         }
         if (importing && (client.asking || command.is(CommandFlag.ASKING))) {
             return missing > 0 && hasSeveralKeys(keys) ? TRY_AGAIN : null;
         }
         return owner.equals(state.myself) || mayRead(client, command, owner)
                 ? null
-                : "MOVED " + slot + " " + endpoint(owner);
+                : "MOVED " + slot + " " + endpoint(owner, client);
     }
 
     private @Nullable String whileDown(CommandSpec command) {
@@ -90,7 +90,7 @@ final class Redirection {
         return false;
     }
 
-    private String endpoint(KnownNode node) {
-        return Endpoints.preferred(state, node) + ":" + node.address.port();
+    private String endpoint(KnownNode node, Client client) {
+        return Endpoints.preferred(state, node) + ":" + Endpoints.port(node, Endpoints.isPlaintext(state, client));
     }
 }

@@ -21,7 +21,7 @@ final class ReportCommands {
     }
 
     void nodes(CommandCall call) {
-        call.reply().verbatim(core.description().ofAll());
+        call.reply().verbatim(core.description().ofAll(call.client()));
     }
 
     void myId(CommandCall call) {
@@ -132,7 +132,7 @@ final class ReportCommands {
             throw new CommandError("ERR The specified node is not a master");
         }
         call.reply().array(master.replicas.size());
-        master.replicas.forEach(replica -> call.reply().bulk(core.description().of(replica)));
+        master.replicas.forEach(replica -> call.reply().bulk(core.description().of(replica, call.client())));
     }
 
     void failureReports(CommandCall call) {

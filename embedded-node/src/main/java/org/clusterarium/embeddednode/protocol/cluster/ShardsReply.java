@@ -63,9 +63,14 @@ final class ShardsReply {
     }
 
     private void node(ReplyWriter reply, KnownNode node) {
-        reply.map(FIELDS + (node.hostname.isEmpty() ? 0 : 1));
+        boolean isSecured = state.config(Directives.TLS.cluster);
+        boolean hasBothPorts = isSecured && node.address.otherPort() != 0;
+        reply.map(FIELDS + (node.hostname.isEmpty() ? 0 : 1) + (hasBothPorts ? 1 : 0));
         text(reply, "id", node.id.value());
-        number(reply, "port", node.address.port());
+        if (hasBothPorts) {
+            number(reply, "port", node.address.otherPort());
+        }
+        number(reply, isSecured ? "tls-port" : "port", node.address.port());
         text(reply, "ip", node.address.ip());
         text(reply, "endpoint", Endpoints.preferred(state, node));
         if (!node.hostname.isEmpty()) {

@@ -22,19 +22,20 @@ final class SlotsReply {
         ranges.sort((one, other) ->
                 Integer.compare(one.range().first(), other.range().first()));
         call.reply().array(ranges.size());
-        ranges.forEach(owned -> range(call.reply(), owned));
+        boolean isPlaintext = Endpoints.isPlaintext(state, call.client());
+        ranges.forEach(owned -> range(call.reply(), owned, isPlaintext));
     }
 
     private record Owned(SlotRange range, KnownNode owner) {}
 
-    private void range(ReplyWriter reply, Owned owned) {
+    private void range(ReplyWriter reply, Owned owned, boolean isPlaintext) {
         List<KnownNode> available =
                 owned.owner().replicas.stream().filter(this::isAvailable).toList();
         reply.array(3 + available.size());
         reply.integer(owned.range().first());
         reply.integer(owned.range().last());
-        node(reply, owned.owner());
-        available.forEach(replica -> node(reply, replica));
+        node(reply, owned.owner(), isPlaintext);
+        available.forEach(replica -> node(reply, replica, isPlaintext));
     }
 
     /** A replica that has data: clients may read from it. */
@@ -43,7 +44,7 @@ final class SlotsReply {
         return !replica.isFailed() && offset != 0;
     }
 
-    private void node(ReplyWriter reply, KnownNode node) {
+    private void node(ReplyWriter reply, KnownNode node, boolean isPlaintext) {
         String type = Endpoints.type(state);
         boolean byName = type.equals(Endpoints.HOSTNAME);
         reply.array(4);
@@ -52,7 +53,7 @@ final class SlotsReply {
         } else {
             reply.bulk(Endpoints.preferred(state, node));
         }
-        reply.integer(node.address.port());
+        reply.integer(Endpoints.port(node, isPlaintext));
         reply.bulk(node.id.value());
         boolean tellIp = byName || type.equals(Endpoints.UNKNOWN);
         boolean tellName = !byName && !node.hostname.isEmpty();

@@ -83,7 +83,7 @@ final class HandshakeState implements MasterLinkState {
             ask(this::authReply, auth.toArray(new String[0]));
         }
         long announced = config.get(Directives.REPLICA_ANNOUNCE_PORT);
-        long port = announced == 0 ? config.get(Directives.PORT) : announced;
+        long port = announced == 0 ? Directives.TLS.portFor(Directives.TLS.replication, config) : announced;
         ask(uncritical("listening-port"), "REPLCONF", "listening-port", Long.toString(port));
         String ip = config.get(Directives.REPLICA_ANNOUNCE_IP);
         if (!ip.isEmpty()) {

@@ -49,7 +49,9 @@ final class HelloExchange {
 
     private int ownPort() {
         int announced = sentinel.state.settings.announcePort;
-        return announced == 0 ? sentinel.server.config().get(Directives.PORT).intValue() : announced;
+        return announced == 0
+                ? Directives.TLS.portFor(Directives.TLS.replication, sentinel.server.config())
+                : announced;
     }
 
     /** Tells all Sentinels at once, rather than within two seconds, that something has changed. */

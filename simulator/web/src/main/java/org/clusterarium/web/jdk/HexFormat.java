@@ -20,6 +20,15 @@ public final class HexFormat {
         return digits.toString();
     }
 
+    public byte[] parseHex(CharSequence digits) {
+        byte[] bytes = new byte[digits.length() / 2];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] =
+                    (byte) Integer.parseInt(digits.subSequence(2 * i, 2 * i + 2).toString(), MASK + 1);
+        }
+        return bytes;
+    }
+
     public String formatHex(byte[] bytes) {
         StringBuilder digits = new StringBuilder();
         for (byte each : bytes) {

@@ -1,4 +1,4 @@
-package org.clusterarium.app.support;
+package org.clusterarium.testservers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.clusterarium.testservers.TestServer;
 
 /** Throw-away certificates made by openssl; skips the test where it is not installed. */
 public final class Certificates {
