@@ -12,6 +12,7 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.theme.Typeface;
 
 /** Draws text, badges and small shapes on a canvas in the colours and the font size of the theme. Sizes are pixels at 100 % zoom. */
 public final class Brush {
@@ -61,8 +62,7 @@ public final class Brush {
             widths.clear();
             fontsFor = palette.em();
         }
-        return fonts.computeIfAbsent(
-                lettering, kind -> Font.font(Font.getDefault().getFamily(), kind.weight, kind.size * zoom()));
+        return fonts.computeIfAbsent(lettering, kind -> Typeface.of(kind.weight, kind.size * zoom()));
     }
 
     /** Width of a text in pixels of the screen. */

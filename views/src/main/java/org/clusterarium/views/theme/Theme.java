@@ -30,6 +30,7 @@ public enum Theme {
      * dialogs have a scene of their own.
      */
     public void applyTo(Scene scene) {
+        Typeface.load();
         for (Theme theme : values()) {
             scene.getStylesheets().remove(sheet(theme.tokens));
         }
