@@ -10,6 +10,7 @@ import org.clusterarium.screenshots.scene.OperationScenes;
 import org.clusterarium.screenshots.scene.Scene;
 import org.clusterarium.screenshots.scene.Scenes;
 import org.clusterarium.screenshots.scene.SentinelScenes;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.theme.Theme;
 
 /** Every picture of the documentation. */
@@ -26,9 +27,29 @@ public final class Catalogue {
         FleetScene fleet = new FleetScene();
         return Stream.of(
                         twoLooks("fleet", fleet),
-                        twoLooks("cluster", fleet.cluster()),
-                        List.of(new Picture(
-                                "cluster-1920", fleet.cluster(), 1920, 940, Theme.DARK, Locale.ENGLISH, 42)),
+                        everyLook("cluster", fleet.page("search")),
+                        List.of(
+                                new Picture(
+                                        "cluster-1920",
+                                        fleet.page("search"),
+                                        1920,
+                                        1080,
+                                        Theme.DARK,
+                                        Locale.ENGLISH,
+                                        42),
+                                Picture.of(
+                                        "cluster-contrast", fleet.page("search"), Theme.DARK_CONTRAST, Locale.ENGLISH),
+                                Picture.of("no-answer", fleet.page("inventory"), Theme.DARK, Locale.ENGLISH),
+                                Picture.of(
+                                        "nodes-12",
+                                        FleetScene.afterFailover(new LabOptions(4, 6, 1, 7000, 5_000)),
+                                        Theme.DARK,
+                                        Locale.ENGLISH),
+                                Picture.of(
+                                        "nodes-60",
+                                        FleetScene.afterFailover(new LabOptions(10, 30, 1, 7000, 5_000)),
+                                        Theme.DARK,
+                                        Locale.ENGLISH)),
                         everyLook("lab-healthy", Scenes.HEALTHY),
                         everyLook("host-killed", Scenes.HOST_KILLED),
                         everyLook("promotion", Scenes.PROMOTION),

@@ -7,6 +7,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javafx.application.Platform;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
@@ -126,6 +127,12 @@ final class Painter implements AutoCloseable {
             throw new IllegalStateException("Something moves for ever in " + picture.name());
         }
         return last;
+    }
+
+    /** How many parts of the window match a CSS selector and are not hidden. */
+    long visible(String selector) {
+        return onFx(
+                () -> view.lookupAll(selector).stream().filter(Node::isVisible).count());
     }
 
     /** As {@link FaintTexts}, of a picture taken now. */

@@ -6,7 +6,10 @@ import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferInt;
 import java.util.Locale;
 import org.clusterarium.app.window.FramePng;
+import org.clusterarium.screenshots.scene.FleetScene;
+import org.clusterarium.screenshots.scene.Scene;
 import org.clusterarium.screenshots.scene.Scenes;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,17 @@ class PainterTest {
 
         assertThat(pixels(1)).isEqualTo(first);
         assertThat(pixels(2)).isNotEqualTo(first);
+    }
+
+    @Test
+    void theTableShowsTwelveNodesWithoutScrolling() {
+        Scene twelve = FleetScene.afterFailover(new LabOptions(4, 6, 1, 7000, 5_000));
+        try (Painter painter = Painter.open(Picture.of("test", twelve, Theme.DARK, Locale.ENGLISH))) {
+            painter.still();
+
+            assertThat(painter.visible("#nodes-table .table-row-cell:filled")).isEqualTo(12);
+            assertThat(painter.visible("#nodes-table .scroll-bar")).isZero();
+        }
     }
 
     private static int[] pixels(long seed) {

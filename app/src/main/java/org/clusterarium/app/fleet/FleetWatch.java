@@ -2,6 +2,7 @@ package org.clusterarium.app.fleet;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.watch.Deployment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +62,13 @@ public final class FleetWatch implements Fleet, AutoCloseable {
                 .map(WatchedDeployment::status)
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    @Override
+    public Map<String, List<Incident>> recorded() {
+        Map<String, List<Incident>> all = new HashMap<>();
+        watched.values().forEach(one -> all.put(one.name(), one.recorded()));
+        return all;
     }
 
     private void run() {

@@ -1,5 +1,6 @@
 package org.clusterarium.app.fleet;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
@@ -16,9 +18,11 @@ import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.Examination;
-import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.StatusLog;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.OperationPhase;
@@ -27,6 +31,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** One deployment with its judge. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may ask for the status. */
 final class WatchedDeployment {
@@ -38,10 +43,11 @@ final class WatchedDeployment {
     private final long openedNanos = System.nanoTime();
     private final Deployment deployment;
     private final HealthJudge judge = new HealthJudge();
-    private final DayLog day = new DayLog();
+    private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
-    private List<Incident> recordedIncidents = List.of();
+    private final CompletableFuture<List<Incident>> lastNight;
+    private Optional<ClusterObservation> servers = Optional.empty();
     private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
@@ -58,6 +64,12 @@ final class WatchedDeployment {
 
     WatchedDeployment(Deployment deployment) {
         this.deployment = deployment;
+        lastNight = read(history -> RecordedDay.readIncidents(history, name(), deployment.nowMicros()), List.of());
+    }
+
+    /** Incidents that the history had at the start; none until they are read. */
+    List<Incident> recorded() {
+        return lastNight.getNow(List.of());
     }
 
     String name() {
@@ -106,7 +118,8 @@ final class WatchedDeployment {
         Standing standing = HealthJudge.stand(made, now, underWay, allowance);
         tracked = now;
         tracker.note(now, standing.health());
-        status = Optional.of(describe(now, Figures.of(now, made.observation()), standing));
+        servers = made.observation();
+        status = Optional.of(log.note(name(), now, servers, standing, tracker.incidents()));
         return status;
     }
 
@@ -127,26 +140,44 @@ final class WatchedDeployment {
         if (tracker.incidents().equals(before.incidents())) {
             return Optional.empty();
         }
-        status = Optional.of(describe(now, before.figures(), before.standing()));
+        status = Optional.of(log.note(name(), now, servers, before.standing(), tracker.incidents()));
         return status;
     }
 
     /** Reads the history at first, and after the computer has slept: a collector may have watched meanwhile. It does so on another thread. Returns whether that has ended since the last call. */
     private boolean takeRecorded(DeploymentSnapshot now) {
         if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
-            reading = deployment
-                    .history()
-                    .map(history -> CompletableFuture.supplyAsync(
-                            () -> RecordedDay.read(history, name(), now), Thread::startVirtualThread));
+            reading = Optional.of(read(history -> RecordedDay.read(history, name(), now), RecordedDay.NONE));
         }
-        Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone)
-                .map(done -> done.exceptionally(failure -> RecordedDay.NONE).join());
+        Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone).map(CompletableFuture::join);
         read.ifPresent(recorded -> {
             reading = Optional.empty();
-            day.remember(recorded.slices());
-            recordedIncidents = recorded.incidents();
+            log.remember(recorded);
         });
         return read.isPresent();
+    }
+
+    private interface Question<T> {
+        T ask(History history) throws IOException;
+    }
+
+    /** A history that cannot be read counts as empty: the page that shows it says why. */
+    private <T> CompletableFuture<T> read(Question<T> question, T nothing) {
+        Optional<History> history = deployment.history();
+        if (history.isEmpty()) {
+            return CompletableFuture.completedFuture(nothing);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return question.ask(history.get());
+                    } catch (IOException | RuntimeException e) {
+                        LoggerFactory.getLogger(WatchedDeployment.class)
+                                .debug("The history of {} was not read", name(), e);
+                        return nothing;
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */
@@ -164,17 +195,6 @@ final class WatchedDeployment {
 
     private static boolean isAnswering(DeploymentSnapshot now) {
         return !now.nodes().isEmpty() && !SnapshotCheck.isSilent(now);
-    }
-
-    private DeploymentStatus describe(DeploymentSnapshot now, Figures figures, Standing standing) {
-        HealthState state = standing.health().state();
-        day.note(now.timeMicros(), state, figures.commandsPerSecond());
-        long since = status.filter(before -> before.state() == state)
-                .map(DeploymentStatus::sinceMicros)
-                .orElse(now.timeMicros());
-
-        return new DeploymentStatus(
-                name(), standing, since, now, figures, day.slices(), tracker.incidents(), recordedIncidents);
     }
 
     private Optional<OperationState> underWay() {

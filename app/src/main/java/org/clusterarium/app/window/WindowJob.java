@@ -124,14 +124,16 @@ final class WindowJob {
         return 0;
     }
 
-    /** The first start takes dark or light, and reduced motion, from the system. On the window's thread. */
+    /** The first start takes dark or light, high contrast and reduced motion, from the system. On the window's thread. */
     private WindowSettings looks(WindowSettings saved) {
         if (Files.exists(SettingsLocation.settingsFile(properties, environment))) {
             return saved;
         }
         Platform.Preferences system = Platform.getPreferences();
+        boolean hasHighContrast = system.getBoolean("Windows.SPI.HighContrast").orElse(false)
+                || system.getString("GTK.theme_name").orElse("").contains("HighContrast");
         return saved.withLooks(
-                system.getColorScheme() == ColorScheme.DARK ? Theme.DARK : Theme.LIGHT, system.isReducedMotion());
+                Theme.of(system.getColorScheme() == ColorScheme.DARK, hasHighContrast), system.isReducedMotion());
     }
 
     private static void judgeAll(WindowViewModel window, FleetWatch fleet) {

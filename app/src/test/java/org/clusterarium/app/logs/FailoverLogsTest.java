@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
@@ -30,7 +32,7 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real failovers, once recorded by the program and once read from the logs of the servers. */
 @Tag("nightly")
@@ -44,15 +46,25 @@ class FailoverLogsTest {
     @TempDir
     Path folder;
 
+    /** {@code -Dfailovers.on=VALKEY_9} uses one server only. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("versions")
     void logsTellTheSameAsARecording(TestServer version) throws IOException {
+        List<String> differences = new ArrayList<>();
         for (int i = 0; i < FAILOVERS; i++) {
-            compare(version, i);
+            differences.addAll(compare(version, i));
         }
+        assertThat(differences)
+                .as("what the logs of " + version + " tell otherwise than the recording")
+                .isEmpty();
     }
 
-    private void compare(TestServer version, int number) throws IOException {
+    static Stream<TestServer> versions() {
+        return Stream.of(TestServer.values())
+                .filter(one -> one.name().equals(System.getProperty("failovers.on", one.name())));
+    }
+
+    private List<String> compare(TestServer version, int number) throws IOException {
         Path logs = Files.createDirectories(folder.resolve(version + "-" + number));
         Sightings seen;
         try (RealCluster cluster = RealCluster.start(version, 3, 3);
@@ -72,9 +84,10 @@ class FailoverLogsTest {
                         "logs",
                         LogFiles.read(List.of(logs), ZoneId.systemDefault()).files())
                 .recording();
-        assertThat(seen.compare(read.events()))
-                .as("what the logs of " + version + " tell otherwise than the recording")
-                .isEmpty();
+        List<String> differences = seen.compare(read.events());
+        System.out.println(version + ": recorded so many milliseconds after the logs: " + seen.delaysMillis());
+        assertThat(seen.delaysMillis()).as("events in both").isNotEmpty();
+        return differences;
     }
 
     private static void failOver(RealCluster cluster, ClusterSession session, int killed) {
@@ -96,7 +109,9 @@ class FailoverLogsTest {
     private static boolean isWhole(DeploymentSnapshot now) {
         return now.health().ok()
                 && now.topology().nodes().size() == 6
-                && now.topology().nodes().stream().allMatch(ClusterNode::isUsable)
+                && now.views().values().stream()
+                        .flatMap(view -> view.nodes().stream())
+                        .allMatch(ClusterNode::isUsable)
                 && now.topology().nodes().stream()
                                 .filter(ClusterNode::isReplica)
                                 .count()

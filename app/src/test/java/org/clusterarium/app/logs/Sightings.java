@@ -1,7 +1,9 @@
 package org.clusterarium.app.logs;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -20,6 +22,8 @@ final class Sightings {
     private final List<DeploymentSnapshot> rounds;
     private final List<TraceEvent> events;
     private final long fromMicros;
+    /** What was read, by what was recorded. */
+    private final Map<TraceEvent, TraceEvent> pairs = new LinkedHashMap<>();
 
     Sightings(Timeline timeline, long fromMicros) {
         rounds = timeline.snapshots(fromMicros - 2_000_000, Long.MAX_VALUE);
@@ -40,7 +44,9 @@ final class Sightings {
                     .filter(other -> other.timeMicros() >= earliest(event) - TOLERANCE_MICROS
                             && other.timeMicros() <= event.timeMicros() + TOLERANCE_MICROS)
                     .findFirst();
-            same.ifPresentOrElse(left::remove, () -> differences.add("not read: " + event + near(event, read)));
+            same.ifPresent(left::remove);
+            same.ifPresentOrElse(
+                    other -> pairs.put(event, other), () -> differences.add("not read: " + event + near(event, read)));
         }
         left.stream()
                 .filter(event -> event.timeMicros() > fromMicros)
@@ -49,7 +55,20 @@ final class Sightings {
                         || event instanceof TraceEvent.Promoted
                         || event instanceof TraceEvent.BecameReplica)
                 .forEach(event -> differences.add("not recorded: " + event));
+        pairs.forEach((first, firstRead) -> pairs.forEach((second, secondRead) -> {
+            // within one round, the recording does not know the order
+            if (first.timeMicros() < earliest(second) && firstRead.timeMicros() > secondRead.timeMicros()) {
+                differences.add("read in the other order: " + first + ", " + second);
+            }
+        }));
         return differences;
+    }
+
+    /** Of each event that {@link #compare} found in both: how much later it was recorded than logged, in milliseconds. */
+    List<Long> delaysMillis() {
+        return pairs.entrySet().stream()
+                .map(pair -> (pair.getKey().timeMicros() - pair.getValue().timeMicros()) / 1_000)
+                .toList();
     }
 
     private boolean isComparable(TraceEvent event, List<TraceEvent> read) {

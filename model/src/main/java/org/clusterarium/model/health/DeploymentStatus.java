@@ -16,6 +16,7 @@ import org.clusterarium.model.incident.Incident;
  * @param day the last 24 hours
  * @param incidents that this program has seen lately, the oldest first
  * @param recorded incidents from the history, the oldest first: those of the last 24 hours, and at least the last one
+ * @param masters the same for each master, under its own name, if Sentinels watch several; otherwise empty
  */
 public record DeploymentStatus(
         String name,
@@ -25,9 +26,23 @@ public record DeploymentStatus(
         Figures figures,
         List<DayLog.Slice> day,
         List<Incident> incidents,
-        List<Incident> recorded) {
+        List<Incident> recorded,
+        List<DeploymentStatus> masters) {
     /** Two processes that see the same incident differ by less in its start, in microseconds. */
     public static final long SAME_START_MICROS = 3_000_000;
+
+    /** Of a deployment that has no parts. */
+    public DeploymentStatus(
+            String name,
+            Standing standing,
+            long sinceMicros,
+            DeploymentSnapshot snapshot,
+            Figures figures,
+            List<DayLog.Slice> day,
+            List<Incident> incidents,
+            List<Incident> recorded) {
+        this(name, standing, sinceMicros, snapshot, figures, day, incidents, recorded, List.of());
+    }
 
     /** What this program has seen or the history knows, each once; the oldest first. */
     public List<Incident> knownIncidents() {

@@ -123,14 +123,24 @@ public final class ChangeWitness {
                 }
                 events.add(new TraceEvent.Promoted(
                         now.timeMicros(), node.id(), earlier.masterId().get(), node.configEpoch()));
-            } else if (node.masterId().isPresent()
-                    && answers(now, node.id())
-                    && (!answers(before, node.id()) || !node.masterId().equals(earlier.masterId()))) {
-                followers.add(new TraceEvent.BecameReplica(
-                        now.timeMicros(), node.id(), node.masterId().get()));
+            } else if (answers(now, node.id())) {
+                masterOf(now, node)
+                        .filter(master -> !answers(before, node.id())
+                                || !masterOf(before, earlier).equals(Optional.of(master)))
+                        .ifPresent(master ->
+                                followers.add(new TraceEvent.BecameReplica(now.timeMicros(), node.id(), master)));
             }
         }
         events.addAll(followers);
+    }
+
+    /** In a cluster, a master without slots knows first that it has become a replica. The others hear of it with its next ping. */
+    private static Optional<NodeId> masterOf(DeploymentSnapshot snapshot, ClusterNode node) {
+        return node.masterId()
+                .or(() -> Optional.ofNullable(snapshot.views().get(node.id()))
+                        .filter(own -> own.has(Capability.BUS) && node.slots().isEmpty())
+                        .flatMap(own -> own.node(node.id()))
+                        .flatMap(ClusterNode::masterId));
     }
 
     /** A master that was away and comes back as one has replaced no other: its successor is a master still, until Sentinels make it follow. */

@@ -104,6 +104,28 @@ class ChangeWitnessTest {
     }
 
     @Test
+    void aMasterThatIsBackIsAReplicaAsSoonAsItSaysSo() {
+        String byOthers = """
+                %s 10.0.0.1:6379@16379 master - 0 0 1 connected
+                %s 10.0.0.2:6379@16379 myself,master - 0 0 2 connected 0-16383
+                """.formatted(MASTER.value(), REPLICA.value());
+        String byAll = byOthers.replace("@16379 master -", "@16379 slave " + REPLICA.value());
+        DeploymentSnapshot back = at(1, true, byOthers);
+        DeploymentSnapshot follows = new DeploymentSnapshot(
+                2,
+                back.topology(),
+                List.of(),
+                back.nodes(),
+                back.health(),
+                ProbeReport.NONE,
+                Map.of(MASTER, ClusterNodesParser.parse(byAll)));
+
+        assertThat(ChangeWitness.between(back, follows))
+                .containsExactly(new TraceEvent.BecameReplica(2, MASTER, REPLICA));
+        assertThat(ChangeWitness.between(follows, at(3, true, byAll))).isEmpty();
+    }
+
+    @Test
     void aNodeThatIsAskedForTheFirstTimeDoesNotAnswerAgain() {
         ClusterTopology topology = ClusterNodesParser.parse(WELL);
         DeploymentSnapshot first = new DeploymentSnapshot(

@@ -12,12 +12,11 @@ import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
@@ -30,22 +29,41 @@ import org.clusterarium.views.shell.WindowViewModel;
 public final class FleetScene implements Scene {
     private static final long SECOND = 1_000_000;
 
+    private static final LabOptions TWO_MASTERS =
+            new LabOptions(3, 2, 2, 6_379, 5_000, LabOptions.SENTINELS.answerAs(), 3);
+
     private final List<Deployment> deployments = new ArrayList<>();
     private final List<DeploymentStatus> statuses = new ArrayList<>();
     private OptionalLong playedSeed = OptionalLong.empty();
 
-    /** The same deployments, with the page of the cluster that has failed over. */
-    public Scene cluster() {
+    /** The same deployments, with the page of one of them: "search" has failed over, and "inventory" does not answer. */
+    public Scene page(String name) {
         return new Scene() {
             @Override
             public Deployment play(long seed, Locale language) {
-                return FleetScene.this.play(seed, language);
+                FleetScene.this.play(seed, language);
+                return deployments.stream()
+                        .filter(one -> one.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
             }
 
             @Override
             public void prepare(WindowViewModel window, Deployment shown) {
                 connect(window);
             }
+        };
+    }
+
+    /** A cluster of this shape, some seconds after one of its masters was replaced. */
+    public static Scene afterFailover(LabOptions shape) {
+        return (seed, language) -> {
+            VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
+            lab.runFor(5 * SECOND);
+            lab.inject(
+                    new Fault.KillNode(lab.latest().topology().masters().get(1).id()));
+            lab.runFor(12 * SECOND);
+            return new PicturedServers(lab);
         };
     }
 
@@ -67,7 +85,7 @@ public final class FleetScene implements Scene {
                 Allowance.NONE.withWorkUntil(deployments.getFirst().nowMicros() + 3_600 * SECOND),
                 12,
                 "host01");
-        add("sessions", LabOptions.SENTINELS, seed + 1, Allowance.NONE, 2);
+        add("sessions", TWO_MASTERS, seed + 1, Allowance.NONE, 2);
         add("catalog", LabOptions.DEFAULT, seed + 3, Allowance.NONE, 2);
         return deployments.getFirst();
     }
@@ -78,22 +96,15 @@ public final class FleetScene implements Scene {
         Deployment servers = new PicturedServers(lab);
         HealthJudge judge = new HealthJudge();
         IncidentTracker tracker = new IncidentTracker();
-        DayLog day = new DayLog();
+        StatusLog log = new StatusLog();
         Optional<DeploymentStatus> status = Optional.empty();
         lab.runFor(10 * SECOND);
         for (int second = 0; second <= seconds; second++) {
             DeploymentSnapshot now = lab.latest();
             Diagnosis made = judge.diagnose(now, servers, true, Map.of());
             Standing standing = HealthJudge.stand(made, now, Optional.empty(), allowance);
-            Figures figures = Figures.of(now, made.observation());
             tracker.note(now, standing.health());
-            day.note(now.timeMicros(), standing.health().state(), figures.commandsPerSecond());
-            long since = status.filter(
-                            before -> before.state() == standing.health().state())
-                    .map(DeploymentStatus::sinceMicros)
-                    .orElse(now.timeMicros());
-            status = Optional.of(new DeploymentStatus(
-                    name, standing, since, now, figures, day.slices(), tracker.incidents(), List.of()));
+            status = Optional.of(log.note(name, now, made.observation(), standing, tracker.incidents()));
             if (second == 0) {
                 Stream.of(killed).forEach(host -> lab.inject(new Fault.KillHost(host)));
             }

@@ -57,6 +57,9 @@ final class StandingOperations implements Operations {
 
     @Override
     public CompletionStage<ClusterSurvey> survey(Set<Measure> measures) {
+        if (lab.observations().isEmpty()) {
+            return CompletableFuture.failedStage(new IllegalStateException("No server answers."));
+        }
         return CompletableFuture.completedFuture(
                 StandingLook.at(lab, measures).with(lab.latest().sentinels()));
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Walks through every page, dialog and wizard at 150 % zoom on a screen of 1280×800. Everywhere each control must have role, name and value, and no
- * text may be cut off. {@code -Dpictures} saves what it sees.
+ * text may be cut off. {@code -Dpictures} saves what it sees, and {@code -Dzoom=200} zooms further.
  */
 @Tag("nightly")
 class AccessibilityTest {
@@ -62,7 +62,7 @@ class AccessibilityTest {
             window.onFx(() -> {
                 labs.install();
                 window.window().fleet().fleet().set(fleet);
-                window.window().zoomPercent().set(150);
+                window.window().zoomPercent().set(Integer.getInteger("zoom", 150));
             });
             examine("start");
             window.operate("127.0.1.1:" + cluster.node(0).port(), 6);

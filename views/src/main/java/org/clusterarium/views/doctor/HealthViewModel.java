@@ -96,6 +96,11 @@ public final class HealthViewModel {
         return seen.getReadOnlyProperty();
     }
 
+    /** Whether no server answers. */
+    public boolean isSilent() {
+        return standing().get().filter(known -> known.silentSince().isPresent()).isPresent();
+    }
+
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         sinceJudgedMicros += elapsedWallMicros;

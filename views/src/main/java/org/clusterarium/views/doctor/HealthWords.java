@@ -48,7 +48,7 @@ public final class HealthWords {
         String found = worst(standing, names);
         if (standing.health().state() == HealthState.MAINTENANCE) {
             String work = standing.isOperating() ? texts.get("health.operating") : announced(standing);
-            return found.isEmpty() ? work : work + texts.get("health.separator") + found;
+            return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
         return found.isEmpty() && standing.allowance().workUntilMicros() > 0 ? announced(standing) : found;
     }
@@ -97,6 +97,6 @@ public final class HealthWords {
                         .findFirst()
                         .map(alike -> words.together(alike).values().iterator().next())
                         .orElse("")
-                : String.join(texts.get("health.separator"), reasons);
+                : String.join(texts.get("health.and"), reasons);
     }
 }

@@ -14,11 +14,9 @@ record FleetIncident(String deployment, Incident incident) {
     /** Those of the last 24 hours, the newest first. */
     static List<FleetIncident> ofLastDay(List<FleetRow> rows) {
         return rows.stream()
-                .flatMap(row -> row.status().stream())
-                .flatMap(status -> status.knownIncidents().stream()
-                        .filter(one -> one.endMicros().orElse(Long.MAX_VALUE)
-                                >= status.snapshot().timeMicros() - Period.DAY)
-                        .map(one -> new FleetIncident(status.name(), one)))
+                .flatMap(row -> row.incidents().stream()
+                        .filter(one -> one.endMicros().orElse(Long.MAX_VALUE) >= row.nowMicros() - Period.DAY)
+                        .map(one -> new FleetIncident(row.name(), one)))
                 .sorted(Comparator.comparingLong(one -> -one.incident().startMicros()))
                 .toList();
     }

@@ -14,7 +14,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Spoken;
@@ -77,9 +76,7 @@ final class FleetIncidents {
         all.stream()
                 .min(Comparator.comparing(FleetIncident::incident, Review.WORST_FIRST))
                 .ifPresent(one -> {
-                    long nowMicros = row(one).flatMap(FleetRow::deployment)
-                            .map(Deployment::nowMicros)
-                            .orElse(0L);
+                    long nowMicros = row(one).map(FleetRow::nowMicros).orElse(0L);
                     worst.setText(words.text(
                             all.size() == 1 ? "incidents.one" : "incidents.many",
                             all.size(),

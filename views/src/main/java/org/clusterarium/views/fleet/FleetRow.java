@@ -3,28 +3,65 @@ package org.clusterarium.views.fleet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * One deployment in the list of all.
+ * One deployment in the list of all, or one of several masters of the same Sentinels.
  *
  * @param settings of the connection that leads to it; empty for a lab, a simulation or a recording
  * @param deployment empty while the program is not connected
  * @param status empty while nothing was seen of it
+ * @param incidents that are known, the oldest first; those of the history are there before the status
  */
 public record FleetRow(
         String name,
         Optional<ConnectionSettings> settings,
         Optional<Deployment> deployment,
-        Optional<DeploymentStatus> status) {
+        Optional<DeploymentStatus> status,
+        List<Incident> incidents) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
             .thenComparing(FleetRow::name);
+
+    /** The same rows, but one for each master where Sentinels watch several; the worst first. */
+    static List<FleetRow> byMaster(List<FleetRow> rows) {
+        return rows.stream().flatMap(FleetRow::parts).sorted(WORST_FIRST).toList();
+    }
+
+    private Stream<FleetRow> parts() {
+        List<DeploymentStatus> masters = status.map(DeploymentStatus::masters).orElse(List.of());
+        return masters.isEmpty()
+                ? Stream.of(this)
+                : masters.stream()
+                        .map(master -> new FleetRow(
+                                name + " / " + master.name(),
+                                settings,
+                                deployment,
+                                Optional.of(master),
+                                master.knownIncidents()));
+    }
+
+    /** Whether it is one of several masters of its deployment. */
+    boolean isPart() {
+        return status.filter(known -> !known.name().equals(name)).isPresent();
+    }
+
+    /** Empty if none is known. */
+    Optional<Incident> lastIncident() {
+        return incidents.reversed().stream().findFirst();
+    }
+
+    /** By the clock of the deployment; 0 while it is not connected. */
+    long nowMicros() {
+        return deployment.map(Deployment::nowMicros).orElse(0L);
+    }
 
     private int rank() {
         return state().map(Enum::ordinal)
@@ -33,7 +70,7 @@ public record FleetRow(
 
     /** Equal for two rows if only their figures and the reason of their state differ. */
     List<Object> outline() {
-        return List.of(name, settings, deployment, state(), status.flatMap(DeploymentStatus::lastIncident));
+        return List.of(name, settings, deployment, state(), lastIncident());
     }
 
     /** Empty while it is not known. */

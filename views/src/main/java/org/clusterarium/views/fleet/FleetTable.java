@@ -177,7 +177,7 @@ final class FleetTable extends TableView<FleetRow> {
 
     /** A link. The keyboard reaches it through the menu of the row. */
     private Node incident(FleetRow row, FleetView.Ways ways) {
-        Optional<Incident> last = row.status().flatMap(DeploymentStatus::lastIncident);
+        Optional<Incident> last = row.lastIncident();
         if (last.isEmpty()) {
             return figure(words.lastIncident(row));
         }

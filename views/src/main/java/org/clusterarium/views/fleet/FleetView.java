@@ -24,7 +24,6 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
@@ -147,13 +146,14 @@ public final class FleetView extends VBox {
                 names.contains(viewModel.group().get()) ? viewModel.group().get() : "";
         groups.setValue(group);
         Parts.show(groups, names.size() > 1);
-        List<FleetRow> shown = all.stream()
+        List<FleetRow> chosen = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();
+        List<FleetRow> shown = FleetRow.byMaster(chosen);
         answer.setText(all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.answer(shown));
         rest.setText(words.rest(shown));
         Parts.show(rest, !rest.getText().isEmpty());
-        toIncidents.setText(words.text("incidents.button", incidents.show(shown)));
+        toIncidents.setText(words.text("incidents.button", incidents.show(chosen)));
         sign.getChildren()
                 .setAll(shown.stream()
                         .flatMap(row -> row.state().stream())
@@ -210,17 +210,15 @@ public final class FleetView extends VBox {
         boolean isOpen = row.deployment().isPresent();
         List<MenuItem> items = new ArrayList<>();
         items.add(item(isOpen ? "open" : "connect", () -> ways.open(row)));
-        row.status()
-                .flatMap(DeploymentStatus::lastIncident)
-                .ifPresent(last -> items.add(item("incident", () -> ways.open(row, last))));
+        row.lastIncident().ifPresent(last -> items.add(item("incident", () -> ways.open(row, last))));
         row.settings().ifPresent(settings -> {
             if (isOpen) {
-                items.add(item("disconnect", () -> ways.disconnect(row.name())));
+                items.add(item("disconnect", () -> ways.disconnect(settings.name())));
             }
             items.add(item("edit", () -> ways.edit(settings)));
             items.add(item("copy", () -> ways.copy(settings)));
             if (!isOpen) {
-                items.add(item("forget", () -> ways.forget(row.name())));
+                items.add(item("forget", () -> ways.forget(settings.name())));
             }
         });
         return items;

@@ -183,7 +183,8 @@ final class FleetWords {
     /** What happens now in an outage, and what it waits for. */
     String next(FleetRow row) {
         return row.state()
-                .filter(HealthState.OUTAGE::equals)
+                // the sentence may be about another master
+                .filter(state -> state == HealthState.OUTAGE && !row.isPart())
                 .flatMap(outage -> row.deployment())
                 .map(shown -> moments.write(shown.timeline(), shown.nowMicros()).whole())
                 .filter(sentence -> !sentence.equals(problem(row)))
@@ -221,21 +222,19 @@ final class FleetWords {
     }
 
     String lastIncident(FleetRow row) {
-        return row.status()
-                .map(status -> status.lastIncident()
-                        .map(incident -> incident(incident, status))
-                        .orElseGet(() -> texts.get("incident.none")))
-                .orElse("");
+        return row.lastIncident()
+                .map(incident -> incident(incident, row))
+                .orElseGet(() -> row.status().isPresent() ? texts.get("incident.none") : "");
     }
 
     /** When it began, and how long writes were refused. */
-    private String incident(Incident incident, DeploymentStatus status) {
+    private String incident(Incident incident, FleetRow row) {
         OptionalLong refused = incident.refusalMicros();
-        String start = time(incident.startMicros(), status.snapshot().timeMicros());
+        String start = time(incident.startMicros(), row.nowMicros());
         if (refused.isPresent()) {
             return start + texts.get("comma") + quantities.duration(refused.getAsLong() / MICROS_PER_MILLI);
         }
-        return incident.endMicros().isEmpty() && status.state() == HealthState.OUTAGE
+        return incident.endMicros().isEmpty() && row.state().equals(Optional.of(HealthState.OUTAGE))
                 ? texts.get("incident.now")
                 : start;
     }

@@ -39,8 +39,8 @@ public final class NodesView extends StackPane {
     private static final long MILLIS_PER_SECOND = 1_000;
     /** As in the style sheet. */
     private static final double ROW_EM = 2;
-    /** Header and margins. */
-    private static final double AROUND_EM = 3.9;
+    /** Header, margins, and half of the divider above. */
+    private static final double AROUND_EM = 4.4;
     /** All other columns are figures. */
     private static final Set<String> WORDS = Set.of("shard", "name", "role", "version");
 

@@ -42,6 +42,7 @@ final class AnswerView extends HBox {
     private final MomentView next;
     private final FleetViewModel fleet;
     private final Subscription updates;
+    private boolean isBrief;
 
     /** @param next what happens now, and what it waits for */
     AnswerView(WindowViewModel window, MomentView next, Messages messages) {
@@ -77,6 +78,7 @@ final class AnswerView extends HBox {
 
     private void show(Optional<Standing> standing) {
         setVisible(standing.isPresent());
+        showNext();
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);
@@ -99,7 +101,13 @@ final class AnswerView extends HBox {
 
     /** In a low window, the picture needs the room more than the sentence. */
     void setBrief(boolean brief) {
-        Parts.show(next, !brief);
+        isBrief = brief;
+        showNext();
+    }
+
+    /** Without any answer, the program cannot tell what happens now. */
+    private void showNext() {
+        Parts.show(next, !isBrief && !health.isSilent());
     }
 
     /** The time at which work ends is that of the moment in which the menu is opened. */

@@ -51,7 +51,8 @@ final class PictureView extends StackPane {
 
     private static final double SENTINELS_FROM = 0.5;
 
-    private static final double LEAST_ABOVE_NODES = 0.4;
+    private static final double LEAST_ABOVE_NODES = 0.3;
+    private static final double ABOVE_SCROLLING_NODES = 0.4;
 
     private static final double SIDE_FROM = 0.68;
 
@@ -328,7 +329,8 @@ final class PictureView extends StackPane {
     void pulse(long elapsedWallMicros) {
         nodes.filter(centre.getItems()::contains).ifPresent(table -> {
             table.pulse(elapsedWallMicros);
-            double wanted = Math.max(LEAST_ABOVE_NODES, 1 - table.wantedHeight() / centre.getHeight());
+            double left = 1 - table.wantedHeight() / centre.getHeight();
+            double wanted = left >= LEAST_ABOVE_NODES ? left : ABOVE_SCROLLING_NODES;
             if (wanted != nodesFrom) {
                 nodesFrom = wanted;
                 centre.setDividerPositions(window.split("overview", wanted));

@@ -93,7 +93,8 @@ final class StateColumn extends StackPane {
         // a class shall guess first, and the loss of each of many hosts takes long to compute
         boolean isTold =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
-                        && window.moment().snapshot().get().hosts().size() <= MOST_HOSTS;
+                        && window.moment().snapshot().get().hosts().size() <= MOST_HOSTS
+                        && !window.health().isSilent();
         Parts.show(next, isTold);
         if (isTold) {
             next.pulse(elapsedWallMicros);

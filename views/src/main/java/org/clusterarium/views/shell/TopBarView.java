@@ -91,7 +91,7 @@ final class TopBarView extends HBox {
         operate.setOnShowing(event -> updateWork());
         operateBox.setAlignment(Pos.CENTER);
         getChildren().add(operateBox);
-        getChildren().addAll(search(() -> run.accept("palette")), settings());
+        getChildren().addAll(search(() -> run.accept("palette")), settings(run));
         subscriptions.add(widthProperty().subscribe(width -> fit()));
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
@@ -159,7 +159,7 @@ final class TopBarView extends HBox {
         return palette;
     }
 
-    private MenuButton settings() {
+    private MenuButton settings(Consumer<String> run) {
         MenuButton settings = new MenuButton("", new FontIcon("mdi2c-cog-outline"));
         settings.setId("settings-menu");
         settings.getStyleClass().addAll("flat", "icon-button");
@@ -167,11 +167,15 @@ final class TopBarView extends HBox {
         Hint.explain(settings, messages.get("settings.help"));
         settings.setAccessibleText(messages.get("settings.help"));
         CheckMenuItem motion = check("motion.name", window.reduceMotion());
+        CheckMenuItem contrast = new CheckMenuItem(messages.get("contrast.name"));
+        contrast.setOnAction(event -> run.accept("highContrast"));
+        subscriptions.add(window.theme().subscribe(theme -> contrast.setSelected(theme.hasHighContrast())));
         CheckMenuItem side = check("panel.name", window.sidePanelShown());
         settings.getItems()
                 .setAll(
                         item(messages.get("action.theme"), window::switchTheme),
                         item(messages.get("language.other"), window::switchLanguage),
+                        contrast,
                         motion,
                         side,
                         new SeparatorMenuItem(),

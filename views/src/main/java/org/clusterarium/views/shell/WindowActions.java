@@ -268,6 +268,10 @@ final class WindowActions {
 
     private void addLooks() {
         registry.add("theme", "", window::switchTheme);
+        registry.add(
+                "highContrast",
+                "",
+                () -> window.theme().set(window.theme().get().withOtherContrast()));
         registry.add("language", "", window::switchLanguage);
         registry.add(
                 "reduceMotion",

@@ -289,7 +289,7 @@ public final class WindowViewModel {
     }
 
     public void switchTheme() {
-        theme.set(theme.get() == Theme.DARK ? Theme.LIGHT : Theme.DARK);
+        theme.set(theme.get().opposite());
     }
 
     /** {@link Locale#ENGLISH} or {@link Locale#SIMPLIFIED_CHINESE}. */

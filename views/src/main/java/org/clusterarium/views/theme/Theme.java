@@ -3,6 +3,7 @@ package org.clusterarium.views.theme;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import java.net.URL;
+import java.util.List;
 import java.util.Objects;
 import javafx.application.Application;
 import javafx.scene.Scene;
@@ -10,14 +11,44 @@ import javafx.scene.Scene;
 /** The looks of the window: AtlantaFX Primer below, our tokens and base styles above. */
 public enum Theme {
     DARK(new PrimerDark().getUserAgentStylesheet(), "tokens-dark.css"),
-    LIGHT(new PrimerLight().getUserAgentStylesheet(), "tokens-light.css");
+    LIGHT(new PrimerLight().getUserAgentStylesheet(), "tokens-light.css"),
+    DARK_CONTRAST(new PrimerDark().getUserAgentStylesheet(), "tokens-dark.css", "contrast-dark.css"),
+    LIGHT_CONTRAST(new PrimerLight().getUserAgentStylesheet(), "tokens-light.css", "contrast-light.css");
 
     private final String userAgentStylesheet;
-    private final String tokens;
+    /** Later sheets replace colours of earlier ones. */
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> tokens;
 
-    Theme(String userAgentStylesheet, String tokens) {
+    Theme(String userAgentStylesheet, String... tokens) {
         this.userAgentStylesheet = userAgentStylesheet;
-        this.tokens = tokens;
+        this.tokens = List.of(tokens);
+    }
+
+    /** @param hasHighContrast whether texts have a contrast of at least 7:1, and the edges of panels 3:1 */
+    public static Theme of(boolean isDark, boolean hasHighContrast) {
+        if (hasHighContrast) {
+            return isDark ? DARK_CONTRAST : LIGHT_CONTRAST;
+        }
+        return isDark ? DARK : LIGHT;
+    }
+
+    private boolean isDark() {
+        return this == DARK || this == DARK_CONTRAST;
+    }
+
+    public boolean hasHighContrast() {
+        return this == DARK_CONTRAST || this == LIGHT_CONTRAST;
+    }
+
+    /** Light for dark and dark for light, with the same contrast. */
+    public Theme opposite() {
+        return of(!isDark(), hasHighContrast());
+    }
+
+    /** The same with high contrast, or without it. */
+    public Theme withOtherContrast() {
+        return of(isDark(), !hasHighContrast());
     }
 
     /** Makes this look the toolkit's own. Call it before the first control is made, and JavaFX need not read a theme that nothing uses. */
@@ -32,18 +63,18 @@ public enum Theme {
     public void applyTo(Scene scene) {
         Typeface.load();
         for (Theme theme : values()) {
-            scene.getStylesheets().remove(sheet(theme.tokens));
+            scene.getStylesheets().removeAll(theme.tokenSheets());
         }
         scene.setUserAgentStylesheet(userAgentStylesheet);
-        scene.getStylesheets().add(0, sheet(tokens));
+        scene.getStylesheets().addAll(0, tokenSheets());
         if (!scene.getStylesheets().contains(sheet("base.css"))) {
-            scene.getStylesheets().add(1, sheet("base.css"));
+            scene.getStylesheets().add(tokens.size(), sheet("base.css"));
         }
     }
 
-    /** Address of the style sheet with this theme's colours, for tests that read it. */
-    String tokensSheet() {
-        return sheet(tokens);
+    /** Addresses of the style sheets with this theme's colours. */
+    List<String> tokenSheets() {
+        return tokens.stream().map(Theme::sheet).toList();
     }
 
     private static String sheet(String name) {

@@ -27,6 +27,9 @@ final class ShardLayout {
 
     private static final double GAP = 2;
 
+    /** Of the lines below a name, such as "master · promoted". */
+    private static final double FIGURES = 105;
+
     /**
      * What a node needs to have its name beside it.
      *
@@ -79,7 +82,8 @@ final class ShardLayout {
                 .max()
                 .orElse(0);
         for (Room room : NAMED) {
-            double wide = (2 * MARGIN + 2 * room.radius() + letters * room.letter()) * zoom;
+            double text = Math.max(letters * room.letter(), room.detail() == Detail.FULL ? FIGURES : 0);
+            double wide = (2 * MARGIN + 2 * room.radius() + text) * zoom;
             Grid grid =
                     Grid.best(columns.size(), width, height, GAP * zoom, (w, h) -> w < wide ? 0 : row(h, TITLE + foot));
             if (grid.score() >= room.row() * zoom) {

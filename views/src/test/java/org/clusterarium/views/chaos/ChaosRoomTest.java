@@ -78,7 +78,7 @@ class ChaosRoomTest {
                             moment, new LabControl(moment, Runnable::run, (fault, reason) -> {}), Locale.ENGLISH),
                     Messages.of(ChaosView.class, "Chaos", Locale.ENGLISH));
         });
-        Stage stage = FxStage.show(new StackPane(chaos), Theme.DARK, 277, 510);
+        Stage stage = FxStage.show(new StackPane(chaos), Theme.DARK, 339, 532);
         FxStage.settle(stage, () -> {});
         FxStage.picture(stage, "chaos-story");
         FxStage.onFx(() -> {

@@ -62,7 +62,7 @@ class HealthViewModelTest {
 
         watch(SampleDeployment.COVERED + 2_000_000);
         assertThat(state()).isEqualTo(HealthState.AT_RISK);
-        assertThat(reason()).isEqualTo("2 nodes down · 2 shards without replica");
+        assertThat(reason()).isEqualTo("2 nodes are down, and 2 shards have no replica");
 
         watch(SampleDeployment.END);
         assertThat(reason()).isEqualTo("2 of 3 masters are on host host01");
@@ -106,7 +106,7 @@ class HealthViewModelTest {
         long end = moment.timeMicros().get() + 2_000_000;
         health.decide(before -> before.withWorkUntil(end));
         assertThat(state()).isEqualTo(HealthState.MAINTENANCE);
-        assertThat(reason()).startsWith("Work is announced until 22:13 · 2 nodes down");
+        assertThat(reason()).startsWith("Work is announced until 22:13: 2 nodes are down");
 
         sample.setNow(end + 1_000_000);
         moment.pulse(0);

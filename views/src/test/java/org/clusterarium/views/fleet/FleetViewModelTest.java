@@ -19,6 +19,7 @@ import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -121,6 +122,45 @@ class FleetViewModelTest {
         assertThat(sentence)
                 .startsWith("2 incidents in the last 24 hours. The worst was in shop: writes stopped for 8.0 s");
         assertThat(opened).containsExactly(outage);
+    }
+
+    @Test
+    void lastNightIsToldBeforeAnyServerHasAnswered() {
+        Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
+        fleet.fleet().set(new Fleet() {
+            @Override
+            public List<DeploymentStatus> now() {
+                return List.of();
+            }
+
+            @Override
+            public Map<String, List<Incident>> recorded() {
+                return Map.of("shop", List.of(outage));
+            }
+        });
+        fleet.refresh();
+
+        assertThat(FleetIncident.ofLastDay(fleet.rows().get())).containsExactly(new FleetIncident("shop", outage));
+        assertThat(words.lastIncident(fleet.rows().get().getFirst())).endsWith(", 8.0 s");
+    }
+
+    @Test
+    void eachMasterOfTheSameSentinelsHasItsOwnRow() {
+        DeploymentStatus whole = status(shop, HealthState.OUTAGE, List.of());
+        List<DeploymentStatus> masters = List.of(
+                named("carts", status(shop, HealthState.HEALTHY, List.of()), List.of()),
+                named("orders", whole, List.of()));
+        fleet.fleet().set(() -> List.of(named("shop", whole, masters), status(lab, HealthState.AT_RISK, List.of())));
+        fleet.refresh();
+        List<FleetRow> rows = FleetRow.byMaster(fleet.rows().get());
+
+        assertThat(rows).extracting(FleetRow::name).containsExactly("shop / orders", lab.name(), "shop / carts");
+        assertThat(words.answer(rows)).isEqualTo("shop / orders has an outage.");
+    }
+
+    private static DeploymentStatus named(String name, DeploymentStatus of, List<DeploymentStatus> masters) {
+        return new DeploymentStatus(
+                name, of.standing(), 0, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
     }
 
     private static Incident incident(long start, HealthState worst) {

@@ -17,7 +17,7 @@ import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 
 class PlanPreviewViewTest {
-    private static final int WIDTH = 340;
+    private static final int WIDTH = 280;
 
     @Test
     void whatBecomesOfANodeIsWrappedWhereThereIsLittleRoom() {

@@ -53,6 +53,29 @@ class ThemeTokensTest {
         }
     }
 
+    @Test
+    void highContrastMeetsLevelAaaForTextsAndShowsEveryEdge() {
+        for (Theme theme : List.of(Theme.DARK_CONTRAST, Theme.LIGHT_CONTRAST)) {
+            Palette palette = FxStage.onFx(() -> {
+                Palette made = new Palette();
+                StackPane root = new StackPane(made);
+                Scene scene = new Scene(root, 100, 100);
+                theme.opposite().applyTo(scene);
+                theme.applyTo(scene);
+                root.applyCss();
+                return made;
+            });
+            for (Token ground : List.of(Token.BACKGROUND, Token.SURFACE, Token.RAISED, Token.DANGER_SURFACE)) {
+                assertThat(List.of(
+                                Token.TEXT, Token.MUTED, Token.ACCENT, Token.OK, Token.WARN, Token.DANGER, Token.INFO))
+                        .as(theme + " on " + ground)
+                        .allMatch(text -> Contrast.of(palette.color(text), palette.color(ground)) >= 7);
+                assertThat(Contrast.of(palette.color(Token.LINE), palette.color(ground)))
+                        .isGreaterThanOrEqualTo(Contrast.OF_MARKS);
+            }
+        }
+    }
+
     /** Lightness alone tells them apart, whatever colours somebody can see. */
     @Test
     void amountsStandOutTheMoreTheLargerTheyAreInBothThemes() {

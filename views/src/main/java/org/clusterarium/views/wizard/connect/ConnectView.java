@@ -45,6 +45,9 @@ public final class ConnectView extends StackPane {
     private final DetailsScroll scroll = new DetailsScroll(new VBox(form, report));
     private final FormArea seeds = new FormArea();
     private final List<Subscription> subscriptions = new ArrayList<>();
+    /** The field that gets the focus when the form is there. */
+    private Node first = seeds;
+
     private int row;
 
     public ConnectView(ConnectViewModel viewModel, Messages texts) {
@@ -77,16 +80,21 @@ public final class ConnectView extends StackPane {
         subscriptions.add(viewModel.open().subscribe(open -> {
             if (open) {
                 scroll.reveal(form);
-                seeds.requestFocus();
+                focus(seeds);
             }
         }));
         // opened for the first time, the form comes into the scene with the next layout only
         subscriptions.add(seeds.sceneProperty().subscribe(scene -> {
             if (scene != null && viewModel.open().get()) {
-                Platform.runLater(seeds::requestFocus);
+                Platform.runLater(() -> first.requestFocus());
             }
         }));
         subscriptions.add(viewModel.lines().subscribe(this::showLines));
+    }
+
+    private void focus(Node field) {
+        first = field;
+        field.requestFocus();
     }
 
     public void dispose() {
@@ -105,7 +113,7 @@ public final class ConnectView extends StackPane {
         field("user", new TextField(), viewModel.user());
         PasswordField password = new PasswordField();
         field("password", password, viewModel.password());
-        viewModel.setOnPasswordNeeded(password::requestFocus);
+        viewModel.setOnPasswordNeeded(() -> focus(password));
         field("sentinelPassword", new PasswordField(), viewModel.sentinelPassword());
         if (!viewModel.keepsSecrets()) {
             Label note = new Label(texts.get("noKeychain"));

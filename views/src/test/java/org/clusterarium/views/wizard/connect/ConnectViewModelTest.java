@@ -167,6 +167,11 @@ class ConnectViewModelTest {
         private final List<String> renamed = new ArrayList<>();
         private ConnectReport answer = report(Optional.empty());
 
+        Desk refusing(TroubleKind kind) {
+            answer = report(Optional.of(kind));
+            return this;
+        }
+
         @Override
         public List<ConnectionSettings> saved() {
             return List.copyOf(opened);

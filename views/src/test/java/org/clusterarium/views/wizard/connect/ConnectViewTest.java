@@ -2,10 +2,15 @@ package org.clusterarium.views.wizard.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Locale;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
@@ -14,6 +19,23 @@ import org.junit.jupiter.api.Test;
 class ConnectViewTest {
     private final ConnectViewModel dialog =
             new ConnectViewModel(new ConnectViewModelTest.Desk(), Runnable::run, Locale.ENGLISH);
+
+    @Test
+    void aSavedConnectionThatNeedsAPasswordPutsTheCursorThere() {
+        ConnectViewModel asking = new ConnectViewModel(
+                new ConnectViewModelTest.Desk().refusing(TroubleKind.PASSWORD_NEEDED), Runnable::run, Locale.ENGLISH);
+        StackPane window = new StackPane();
+        Stage stage = FxStage.show(window, Theme.DARK, 1280, 800);
+        FxStage.onFx(() -> {
+            window.getChildren()
+                    .add(new ConnectView(asking, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH)));
+            asking.openSaved(ConnectionSettings.to("shop", List.of(NodeAddress.of("localhost", 6380))));
+        });
+        FxStage.settle(stage, () -> {});
+
+        assertThat(FxStage.onFx(() -> stage.getScene().getFocusOwner().getId())).isEqualTo("connect-password");
+        FxStage.onFx(stage::close);
+    }
 
     /** With TLS and a tunnel the form is higher than the window. */
     @Test

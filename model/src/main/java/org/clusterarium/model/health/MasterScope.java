@@ -1,0 +1,150 @@
+package org.clusterarium.model.health;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.Records;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * The share that one of several masters of the same Sentinels has in a deployment. A finding concerns the masters that it names, and those whose servers it
+ * names. A finding that names neither, such as one about a Sentinel, concerns all masters.
+ */
+public final class MasterScope {
+    private final String name;
+    /** The name, and the ids of the servers. */
+    private final Set<Object> own;
+    /** The same of all masters. */
+    private final Set<Object> all;
+
+    private MasterScope(String name, Set<Object> own, Set<Object> all) {
+        this.name = name;
+        this.own = own;
+        this.all = all;
+    }
+
+    /** In order of name; none if Sentinels watch fewer than two masters. */
+    public static List<MasterScope> of(DeploymentSnapshot now) {
+        if (now.sentinels().masterNames().size() < 2) {
+            return List.of();
+        }
+        Map<String, Set<Object>> masters = new TreeMap<>();
+        now.sentinels().all().stream()
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .forEach(master -> masters.computeIfAbsent(master.name(), name -> new HashSet<>(Set.of(name)))
+                        .addAll(master.servers().stream().map(AddressId::of).toList()));
+        Set<Object> all = masters.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        return masters.entrySet().stream()
+                .map(master -> new MasterScope(master.getKey(), master.getValue(), all))
+                .toList();
+    }
+
+    /** As the Sentinels call the master. */
+    public String name() {
+        return name;
+    }
+
+    /** The same without the servers of the other masters. */
+    public DeploymentSnapshot narrow(DeploymentSnapshot now) {
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
+        nodes.keySet().retainAll(own);
+        return new DeploymentSnapshot(
+                now.timeMicros(),
+                now.topology()
+                        .with(now.topology().nodes().stream()
+                                .filter(node -> own.contains(node.id()))
+                                .toList()),
+                now.hosts(),
+                nodes,
+                now.health(),
+                now.probe());
+    }
+
+    /** How this master is. */
+    Standing narrow(Standing whole, long nowMicros) {
+        List<Finding> findings = Stream.concat(whole.health().findings().stream(), whole.health().accepted().stream())
+                .filter(this::isConcernedBy)
+                .toList();
+        Health health = Health.of(
+                findings,
+                new Health.Circumstances(
+                        whole.silentSince().isPresent(),
+                        whole.allowance().risks().keySet(),
+                        whole.isOperating() || whole.allowance().hasWorkAt(nowMicros)));
+        // the findings do not tell which master an operation works on
+        boolean isWork = whole.isOperating()
+                && whole.health().state() == HealthState.MAINTENANCE
+                && health.state() == HealthState.HEALTHY;
+        return new Standing(
+                isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
+                whole.allowance(),
+                whole.isOperating(),
+                whole.silentSince());
+    }
+
+    /** Those that concern this master, without the facts about other masters. Each keeps its start, which identifies it. */
+    public List<Incident> narrow(List<Incident> incidents) {
+        return incidents.stream().flatMap(one -> narrow(one).stream()).toList();
+    }
+
+    private Optional<Incident> narrow(Incident incident) {
+        List<IncidentFact> facts = incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.WritesRefused
+                        ? hasLostMasterAt(incident, fact.timeMicros())
+                        : isConcernedBy(fact))
+                .toList();
+        if (facts.stream().allMatch(IncidentFact.NotWatched.class::isInstance)) {
+            return Optional.empty();
+        }
+        boolean isOutageOfOthers =
+                incident.worst() == HealthState.OUTAGE && facts.stream().noneMatch(MasterScope::isOutage);
+        return Optional.of(new Incident(
+                incident.startMicros(),
+                incident.endMicros(),
+                isOutageOfOthers ? HealthState.AT_RISK : incident.worst(),
+                facts,
+                incident.addresses()));
+    }
+
+    /** Refused writes name no master, but they begin in the moment in which it was lost. */
+    private boolean hasLostMasterAt(Incident incident, long micros) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.MasterFailed || fact instanceof IncidentFact.CutOff)
+                .anyMatch(fact -> fact.timeMicros() == micros && isConcernedBy(fact));
+    }
+
+    private static boolean isOutage(IncidentFact fact) {
+        return fact instanceof IncidentFact.WritesRefused
+                || (fact instanceof IncidentFact.Found found && found.finding().state() == HealthState.OUTAGE);
+    }
+
+    private boolean isConcernedBy(Object findingOrFact) {
+        List<Object> named = parts(findingOrFact).filter(all::contains).toList();
+        return named.isEmpty() || named.stream().anyMatch(own::contains);
+    }
+
+    private static Stream<Object> parts(Object value) {
+        if (value instanceof Finding || value instanceof IncidentFact) {
+            return parts(Records.parts(value));
+        }
+        if (value instanceof Map<?, ?> map) {
+            return parts(map.values());
+        }
+        return value instanceof Collection<?> many ? many.stream().flatMap(MasterScope::parts) : Stream.of(value);
+    }
+}

@@ -1,0 +1,72 @@
+package org.clusterarium.model.health;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.Point;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * What the history knows of a deployment from before this program watched it, or from a time in which its computer slept.
+ *
+ * @param slices of the last 24 hours, in order of time
+ * @param incidents of these hours, or else the last one of the year; the oldest first
+ * @param masters the same for each master by its name, if Sentinels watch several
+ */
+public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, Map<String, RecordedDay> masters) {
+    public static final RecordedDay NONE = new RecordedDay(List.of(), List.of(), Map.of());
+
+    /** Reads the history: not for the thread that draws. */
+    public static RecordedDay read(History history, String name, DeploymentSnapshot now) throws IOException {
+        long to = end(now.timeMicros());
+        List<Incident> incidents = history.incidents(name, 0, now.timeMicros());
+        Map<NodeId, List<Point>> commands = history.points(name, Metric.COMMANDS, start(to), to);
+        Map<String, RecordedDay> masters = new HashMap<>();
+        for (MasterScope scope : MasterScope.of(now)) {
+            masters.put(scope.name(), of(scope.narrow(now), commands, scope.narrow(incidents), Map.of()));
+        }
+        return of(now, commands, incidents, masters);
+    }
+
+    /** Only the incidents, for which no server needs to have answered. Reads the history: not for the thread that draws. */
+    public static List<Incident> readIncidents(History history, String name, long nowMicros) throws IOException {
+        return recent(history.incidents(name, 0, nowMicros), end(nowMicros));
+    }
+
+    private static RecordedDay of(
+            DeploymentSnapshot now,
+            Map<NodeId, List<Point>> commands,
+            List<Incident> incidents,
+            Map<String, RecordedDay> masters) {
+        long to = end(now.timeMicros());
+        List<List<Point>> served = now.topology().masters().stream()
+                .map(master -> commands.getOrDefault(master.id(), List.of()))
+                .toList();
+        return new RecordedDay(
+                DayLog.recorded(start(to), Point.sum(served, start(to), to, DayLog.SLICES), incidents),
+                recent(incidents, to),
+                masters);
+    }
+
+    /** @param incidents the newest first */
+    private static List<Incident> recent(List<Incident> incidents, long toMicros) {
+        return incidents.reversed().stream()
+                .filter(one -> one.endMicros().orElse(toMicros) >= start(toMicros) || one.equals(incidents.getFirst()))
+                // this program knows by itself what still lasts
+                .map(one -> one.endMicros().isEmpty() ? one.interrupted(0) : one)
+                .toList();
+    }
+
+    private static long end(long nowMicros) {
+        return nowMicros - nowMicros % DayLog.SLICE_MICROS;
+    }
+
+    private static long start(long endMicros) {
+        return endMicros - DayLog.SLICES * DayLog.SLICE_MICROS;
+    }
+}

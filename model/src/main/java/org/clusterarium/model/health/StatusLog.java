@@ -1,0 +1,72 @@
+package org.clusterarium.model.health;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.incident.Incident;
+
+/** Makes the status of a deployment, and remembers since when it is in its state and how its day was. Pure; not thread-safe. */
+public final class StatusLog {
+    private final DayLog day = new DayLog();
+    private final Map<String, StatusLog> masters = new HashMap<>();
+    private Optional<HealthState> state = Optional.empty();
+    private long sinceMicros;
+    private List<Incident> recorded = List.of();
+
+    /** Takes over what the history knows. */
+    public void remember(RecordedDay past) {
+        day.remember(past.slices());
+        recorded = past.incidents();
+        past.masters().forEach((name, own) -> master(name).remember(own));
+    }
+
+    /**
+     * Notes how the deployment is at a moment; moments come in order of time.
+     *
+     * @param servers what a close look found; empty before the first
+     * @param incidents that this program has seen lately, the oldest first
+     */
+    public DeploymentStatus note(
+            String name,
+            DeploymentSnapshot now,
+            Optional<ClusterObservation> servers,
+            Standing standing,
+            List<Incident> incidents) {
+        List<DeploymentStatus> parts = MasterScope.of(now).stream()
+                .map(scope -> master(scope.name())
+                        .note(
+                                scope.name(),
+                                now,
+                                Figures.of(scope.narrow(now), servers),
+                                scope.narrow(standing, now.timeMicros()),
+                                scope.narrow(incidents),
+                                List.of()))
+                .toList();
+        return note(name, now, Figures.of(now, servers), standing, incidents, parts);
+    }
+
+    private DeploymentStatus note(
+            String name,
+            DeploymentSnapshot now,
+            Figures figures,
+            Standing standing,
+            List<Incident> incidents,
+            List<DeploymentStatus> parts) {
+        HealthState next = standing.health().state();
+        day.note(now.timeMicros(), next, figures.commandsPerSecond());
+        if (!state.equals(Optional.of(next))) {
+            state = Optional.of(next);
+            sinceMicros = now.timeMicros();
+        }
+        return new DeploymentStatus(
+                name, standing, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    private StatusLog master(String name) {
+        return masters.computeIfAbsent(name, unseen -> new StatusLog());
+    }
+}
