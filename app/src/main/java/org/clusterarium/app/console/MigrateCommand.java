@@ -66,6 +66,8 @@ final class MigrateCommand implements Callable<Integer> {
                     "Name the sides by SOURCE and TARGET only, with at most one --confirm for each. --rate cannot be negative.");
         } else if (wishes.contains(Wish.FINISH) ? wishes.contains(Wish.SWITCH) : wishes.contains(Wish.REOPEN)) {
             throw on.bad("--reopen needs --finish, and --finish cannot be combined with --switch.");
+        } else if (on.target.isEmpty() && !wishes.contains(Wish.REOPEN)) {
+            throw on.bad("Name the TARGET too.");
         } else if (!wishes.contains(Wish.SWITCH) && (wishes.contains(Wish.KEEP_FOLLOWING) || !on.redirect.isEmpty())) {
             throw on.bad("--redirect and --keep-following need --switch.");
         }
@@ -100,6 +102,7 @@ final class MigrateCommand implements Callable<Integer> {
 
         @Parameters(
                 index = "1",
+                arity = "0..1",
                 paramLabel = "TARGET",
                 description = "The same for the deployment that gets the data. It must be empty.")
         private String target = "";
@@ -138,7 +141,10 @@ final class MigrateCommand implements Callable<Integer> {
                         "End the migration for good, and delete its keys and files. Your data stay on both sides.")
         private boolean finish;
 
-        @Option(names = "--reopen", description = "With --finish: make the old deployment writable again.")
+        @Option(
+                names = "--reopen",
+                description =
+                        "With --finish: make the old deployment writable again. If the new one is gone, name only the old one.")
         private boolean reopen;
 
         @Option(

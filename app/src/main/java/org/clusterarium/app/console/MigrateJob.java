@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.app.console.MigrateRequest.Wish;
 import org.clusterarium.app.migration.MigrationDesk;
@@ -45,18 +47,26 @@ public final class MigrateJob {
 
     /** Returns 0 after the switch, or when the user has stopped it. */
     public int run() {
-        return new MigrationSides(access, request, console).with((source, target) -> {
-            try {
-                return run(new MigrationDesk(access.migrations(), source, target), target);
-            } catch (MigrationException e) {
-                return console.failed(sentence(e.notice()));
-            }
-        });
+        if (request.target().word().isEmpty()) {
+            return new MigrationSides(access, request, console)
+                    .withOne(old -> told(() -> finish(() -> MigrationDesk.reopen(access.migrations(), old))));
+        }
+        return new MigrationSides(access, request, console)
+                .with((source, target) ->
+                        told(() -> run(new MigrationDesk(access.migrations(), source, target), target)));
+    }
+
+    private int told(IntSupplier work) {
+        try {
+            return work.getAsInt();
+        } catch (MigrationException e) {
+            return console.failed(sentence(e.notice()));
+        }
     }
 
     private int run(MigrationDesk desk, Side target) {
         if (request.has(Wish.FINISH)) {
-            return finish(desk);
+            return finish(() -> desk.finish(request.has(Wish.REOPEN)));
         } else if (desk.earlier().isPresent() != request.has(Wish.RESUME) && !request.has(Wish.DRY_RUN)) {
             throw new MigrationException(desk.earlier().isPresent() ? Kind.ALREADY_BEGUN : Kind.NOT_BEGUN);
         }
@@ -86,6 +96,9 @@ public final class MigrateJob {
         } else if (!isConfirmed(desk.earlier().isPresent() && !switches)) {
             return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
+        if (request.has(Wish.SWITCH) && !switches && !request.redirect().isBlank()) {
+            desk.redirectAgain(request.redirect());
+        }
         return follow(desk.start(preview, accepted, request.keysPerSecond()), preview, switches);
     }
 
@@ -93,12 +106,12 @@ public final class MigrateJob {
         return wasAskedBefore || request.has(Wish.YES) || console.isConfirmed("Type yes to proceed: ");
     }
 
-    private int finish(MigrationDesk desk) {
-        if (desk.earlier().isPresent() && (request.has(Wish.DRY_RUN) || !isConfirmed(false))) {
+    private int finish(Supplier<List<Notice>> work) {
+        if (request.has(Wish.DRY_RUN) || !isConfirmed(false)) {
             return console.failed(
                     "After --finish, the way back needs a new copy. Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
-        List<Notice> notes = desk.finish(request.has(Wish.REOPEN));
+        List<Notice> notes = work.get();
         notes.forEach(note -> say(List.of("[NOTE] " + words.of(note))));
         console.tell(
                 () -> report.finished(notes),
@@ -188,7 +201,7 @@ public final class MigrateJob {
     }
 
     private String sentence(Notice notice) {
-        String option = MigrateCommand.OPTIONS.get(notice.kind());
+        String option = MigrateCommand.OPTIONS.get(notice.kind().acceptedAs());
         return words.of(notice)
                 + switch (notice.kind()) {
                     case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";

@@ -47,6 +47,11 @@ final class MigrationSides {
                 from -> side(access, target, request.target(), to -> work.applyAsInt(from, to)));
     }
 
+    /** The same with only the side that is named first. */
+    int withOne(ToIntFunction<Side> work) {
+        return side(access, connection(request.source()), request.source(), work);
+    }
+
     private ConnectionRequest connection(MigrateRequest.End end) {
         return access.saved().stream()
                 .filter(saved -> saved.name().equals(end.word()))
@@ -89,6 +94,7 @@ final class MigrationSides {
             }
             Supplier<Optional<NodeAddress>> named =
                     () -> master.flatMap(name -> look.watching().again().leading(name))
+                            .filter(opinion -> opinion.sentinel().answers())
                             .map(opinion -> look.gateway()
                                     .routes()
                                     .reachable(opinion.master().instance().address()));

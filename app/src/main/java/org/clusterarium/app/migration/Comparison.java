@@ -1,7 +1,6 @@
 package org.clusterarium.app.migration;
 
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +11,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus.Difference;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares all keys of both sides on a thread of its own, and has those that differ copied again. Without a stream, this is also how keys are copied.
@@ -32,9 +31,6 @@ import org.clusterarium.model.topology.NodeAddress;
  * up, and no command has changed it meanwhile.
  */
 final class Comparison implements AutoCloseable {
-    /** A server answers so many small keys in a fraction of a millisecond, so its clients hardly wait. */
-    private static final int KEYS_AT_ONCE = 50;
-
     private static final int MOST_SUSPECTS = 2_000;
     private static final long WAIT_MILLIS = 5;
     private static final long BETWEEN_SCANS_MILLIS = 1_000;
@@ -56,7 +52,7 @@ final class Comparison implements AutoCloseable {
     private volatile int started;
     private volatile long lastChanges;
     private volatile boolean isClosed;
-    private volatile Optional<RuntimeException> failure = Optional.empty();
+    private volatile Optional<MigrationException> failure = Optional.empty();
     private long changes;
 
     /** @param kind empty if the key is copied again without being a difference */
@@ -133,8 +129,9 @@ final class Comparison implements AutoCloseable {
                 watched.clear();
                 failure = e.mayPass() ? failure : Optional.of(e);
                 Pace.sleep(BETWEEN_SCANS_MILLIS);
-            } catch (RuntimeException e) {
-                failure = Optional.of(e);
+            } catch (RuntimeException | OutOfMemoryError e) {
+                LoggerFactory.getLogger(Comparison.class).debug("The comparison has failed", e);
+                failure = Optional.of(new MigrationException(Kind.FAILED, e.toString()));
             }
             Pace.sleep(WAIT_MILLIS * WAIT_MILLIS);
         }
@@ -149,38 +146,64 @@ final class Comparison implements AutoCloseable {
         progress.comparedKeys.set(0);
         unequal.clear();
         changes = 0;
-        for (NodeAddress master : from.addresses()) {
-            source.scan(master, keys -> inPortions(keys, this::compare));
+        if (run.streams().isScanning()
+                && (cleared > 0 || !run.values().accepted().contains(Kind.TARGET_NOT_EMPTY))) {
+            requireNoLoss(from, to);
         }
-        boolean isSourceEmpty =
-                progress.comparedKeys.get() == 0 && run.streams().isScanning();
+        for (NodeAddress master : from.addresses()) {
+            source.scan(
+                    master,
+                    keys -> portions(keys.stream()
+                                    .filter(key -> run.values().has(key.database()))
+                                    .toList())
+                            .forEach(portion -> paced(portion, this::compare)));
+        }
         for (NodeAddress master : to.addresses()) {
-            target.scan(master, keys -> {
-                if (isSourceEmpty && !keys.isEmpty() && run.hasCopiedBefore()) {
-                    run.values().require(Kind.SOURCE_EMPTY, run.from().name(), 0L, (long) keys.size());
-                }
-                inPortions(keys, this::findExtra);
-            });
+            target.scan(
+                    master,
+                    keys -> paced(keys.stream().filter(run.values()::isInSource).toList(), this::findExtra));
         }
         confirm();
         lastChanges = changes;
     }
 
-    private void inPortions(List<Key> keys, Consumer<List<Key>> check) {
-        List<Key> kept =
-                keys.stream().filter(key -> run.values().has(key.database())).toList();
-        for (int from = 0; from < kept.size(); from += KEYS_AT_ONCE) {
+    private void requireNoLoss(Layout from, Layout to) {
+        long[] copied = new long[HashSlot.COUNT];
+        to.addresses()
+                .forEach(master -> target.scan(
+                        master,
+                        keys -> keys.stream().filter(run.values()::isInSource).forEach(key -> copied[key.slot()]++)));
+        for (Layout.Master master : from.masters()) {
+            long keys = source.info(master.address(), "keyspace").keysByDatabase().values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            run.values()
+                    .requireNoLoss(
+                            master.address().hostAndPort(),
+                            keys,
+                            master.slots().stream()
+                                    .mapToLong(slot -> copied[slot])
+                                    .sum());
+        }
+    }
+
+    /** The target tells the sizes if it can, to spare the source. */
+    private List<List<Key>> portions(List<Key> keys) {
+        return run.streams().isScanning()
+                ? KeyValue.portions(source, run.from().last(), keys)
+                : KeyValue.portions(target, run.to().last(), keys);
+    }
+
+    private void paced(List<Key> keys, Consumer<List<Key>> check) {
+        proceed();
+        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MOST_SUSPECTS) {
+            Pace.sleep(WAIT_MILLIS);
             proceed();
-            while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MOST_SUSPECTS) {
-                Pace.sleep(WAIT_MILLIS);
-                proceed();
-            }
-            List<Key> portion = kept.subList(from, Math.min(kept.size(), from + KEYS_AT_ONCE));
-            check.accept(portion);
-            progress.pace.used(portion.size());
-            if (unequal.size() >= MOST_SUSPECTS) {
-                confirm();
-            }
+        }
+        check.accept(keys);
+        progress.pace.used(keys.size());
+        if (unequal.size() >= MOST_SUSPECTS) {
+            confirm();
         }
     }
 
@@ -213,31 +236,23 @@ final class Comparison implements AutoCloseable {
     }
 
     private void findExtra(List<Key> keys) {
-        int database = keys.getFirst().database();
-        Set<Key> missing = new HashSet<>(keys);
-        KeyValue.byMaster(run.from().last(), keys).forEach((master, own) -> {
-            List<Command> questions =
-                    own.stream().map(key -> Command.of("EXISTS", key)).toList();
-            List<NodeReply> replies =
-                    Links.within(master, database, source.send(master, Links.in(database, questions)));
-            IntStream.range(0, own.size())
-                    .filter(i -> replies.get(i).equals(new NodeReply.Whole(1)))
-                    .forEach(i -> missing.remove(own.get(i)));
-        });
-        unequal.addAll(missing);
+        Map<Key, NodeReply> found = source.about(run.from().last(), keys, "EXISTS");
+        keys.stream()
+                .filter(key -> !new NodeReply.Whole(1).equals(found.get(key)))
+                .forEach(unequal::add);
     }
 
     private Optional<Difference.Kind> difference(KeyValue original, KeyValue copy) {
         if (original.payload().isEmpty() || copy.payload().isEmpty()) {
             return original.payload().isEmpty()
-                    ? copy.payload().map(any -> Difference.Kind.EXTRA)
+                    ? copy.payload()
+                            .filter(value -> !run.values().mayLack(value))
+                            .map(any -> Difference.Kind.EXTRA)
                     : original.payload()
                             .filter(value -> !run.values().mayLack(value))
                             .map(any -> Difference.Kind.MISSING);
         } else if (!SameValue.in(
-                original.payload().get(),
-                copy.payload().get(),
-                run.values().to().hasFieldExpiry())) {
+                original.payload().get(), copy.payload().get(), run.values().comparesFieldExpiry())) {
             return Optional.of(Difference.Kind.VALUE);
         }
         return original.expireAtMillis() == copy.expireAtMillis()
@@ -249,9 +264,8 @@ final class Comparison implements AutoCloseable {
     private void confirm() {
         List<Key> keys = List.copyOf(unequal);
         unequal.clear();
-        for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
-            List<Key> portion = keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE));
-            if (run.streams().isScanning()) {
+        for (List<Key> portion : KeyValue.portions(source, run.from().last(), keys)) {
+            if (run.streams().isScanning() && !run.values().keepsModules()) {
                 portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty())));
                 changes += portion.size();
             } else {
@@ -270,24 +284,28 @@ final class Comparison implements AutoCloseable {
         for (Key key : keys) {
             KeyValue one = original.get(key);
             KeyValue other = copy.get(key);
-            if (one == null || other == null) {
-                suspects.add(new Suspect(key, Optional.empty()));
+            boolean isRead = one != null && other != null;
+            Optional<Difference.Kind> kind = one != null && other != null ? difference(one, other) : Optional.empty();
+            if (isRead && kind.isEmpty()) {
+                watched.remove(key);
             } else {
-                boolean isExpiring = LongStream.of(one.expireAtMillis(), other.expireAtMillis())
-                        .anyMatch(at -> at >= 0 && at < soon);
-                difference(one, other)
-                        .ifPresentOrElse(
-                                kind -> suspects.add(
-                                        new Suspect(key, isExpiring ? Optional.empty() : Optional.of(kind))),
-                                () -> watched.remove(key));
+                boolean isExpiring = Stream.of(one, other)
+                        .anyMatch(
+                                value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
+                suspects.add(new Suspect(
+                        key, kind.filter(any -> !isExpiring && !run.streams().isScanning())));
+                changes++;
             }
         }
     }
 
     private void awaitTarget() {
         Streams.Goal goal = run.streams().goal(source).orElseThrow(RestartException::new);
-        while (!goal.isReached()) {
+        // the round that is running may have read keys again, and not yet written them
+        long round = run.rounds() + 1;
+        while (!goal.isReached() || run.rounds() < round) {
             proceed();
+            run.streams().arrived();
             Pace.sleep(1);
         }
         proceed();

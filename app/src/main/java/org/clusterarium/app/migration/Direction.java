@@ -3,6 +3,7 @@ package org.clusterarium.app.migration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
@@ -24,21 +25,21 @@ final class Direction implements AutoCloseable {
     private final Comparison comparison;
     private final Libraries libraries = new Libraries();
     private final Set<String> unknownCommands = new HashSet<>();
-    private final boolean isResumed;
+    private final AtomicLong rounds = new AtomicLong();
     private @Nullable Follower follower;
     private volatile boolean isReady;
     private volatile boolean isCopying;
     private volatile long currentMillis = Pace.millis();
 
     /** @param access to the deployment that follows */
-    Direction(Side from, WriteAccess access, Streams streams, Values values, Progress progress, boolean isResumed) {
+    Direction(Side from, WriteAccess access, Streams streams, Values values, Progress progress) {
         this.from = from;
         this.to = access.side();
         this.access = access;
         this.streams = streams;
         this.values = values;
         this.progress = progress;
-        this.isResumed = isResumed;
+
         this.target = new Target(to, access::login, values::require, progress);
         this.source = new Links(from, "DUMP");
         this.comparison = new Comparison(this);
@@ -79,6 +80,7 @@ final class Direction implements AutoCloseable {
                 comparison.isDue();
             }
             boolean hasMore = follower.step();
+            rounds.incrementAndGet();
             isCopying = follower.isCopying();
             isReady = !isCopying
                     && streams.isFollowing()
@@ -127,8 +129,14 @@ final class Direction implements AutoCloseable {
         return isCopying ? MigrationStatus.Phase.COPYING : MigrationStatus.Phase.CONNECTING;
     }
 
-    boolean hasCopiedBefore() {
-        return isResumed || progress.copiedKeys.get() > 0;
+    /** How many rounds have ended. */
+    long rounds() {
+        return rounds.get();
+    }
+
+    /** The next round compares the function libraries. */
+    void compareLibraries() {
+        Optional.ofNullable(follower).ifPresent(Follower::compareLibraries);
     }
 
     long delayBytes() {

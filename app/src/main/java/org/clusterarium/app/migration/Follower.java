@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.CommandKeys;
@@ -18,8 +19,8 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Position;
+import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
-import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class Follower implements AutoCloseable {
     private static final int ROUND_COMMANDS = 5_000;
     private static final int ROUND_BYTES = 1 << 20;
-    private static final int STALE_KEYS = 100;
+    private static final int STALE_KEYS = 1_000;
+    /** With more, the streams wait until some were copied. */
+    private static final int MOST_STALE_KEYS = 100_000;
+
     private static final long CHECKPOINT_MILLIS = 500;
-    private static final long LATE_MILLIS = 1_000;
 
     private static final Set<String> WITHOUT_DATA =
             Set.of("PING", "SELECT", "MULTI", "EXEC", "REPLCONF", "PUBLISH", "SPUBLISH", "SCRIPT");
@@ -46,9 +49,10 @@ final class Follower implements AutoCloseable {
     private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
     private Optional<Streams.Goal> settling = Optional.empty();
     private long checkpointMillis = Pace.millis();
-    private long currentMillis = Pace.millis() - 2 * LATE_MILLIS;
+    private long currentMillis = Pace.millis();
     private boolean areLibrariesDue = true;
     private boolean isCopying;
+    private boolean mayExpire;
 
     /** How far one stream has been read. */
     private static final class Cursor {
@@ -80,8 +84,17 @@ final class Follower implements AutoCloseable {
                 source.ask(from.addresses().getFirst(), table),
                 target.links().ask(target.layout().addresses().getFirst(), table));
         run.unknownCommands().forEach(commands::refused);
-        boolean hasSlots = from.isCluster() || target.layout().isCluster();
-        replay = new Replay(target.positions(hasSlots ? HashSlot.COUNT : 1), commands, from.isCluster());
+
+        replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
+        if (!replay.isKnown() && !run.values().isWayBack()) {
+            // the address may lead to other data than when the migration began
+            long keys = target.count(SlotSet.ALL, run.values());
+            if (keys > 0) {
+                run.values().require(Kind.TARGET_NOT_EMPTY, run.to().name(), keys);
+            }
+            replay.reached(Replay.NO_STREAM, 0, SlotSet.ofSlots(List.of(0)));
+            apply();
+        }
     }
 
     /** Does one round of work. Returns whether more is waiting. */
@@ -100,12 +113,16 @@ final class Follower implements AutoCloseable {
         if (copying.isPresent()) {
             hasMore = reading(copying.get().spool, () -> copy(copying.get()));
         } else {
-            for (Cursor cursor : List.copyOf(cursors.values())) {
+            boolean isBehind = replay.staleKeys() > MOST_STALE_KEYS;
+            for (Cursor cursor : isBehind ? List.<Cursor>of() : List.copyOf(cursors.values())) {
                 hasMore |= reading(cursor.spool, () -> replay(cursor));
             }
-            currentMillis = hasMore || !streams.isFollowing() ? currentMillis : Pace.millis();
+            currentMillis = hasMore || isBehind || !streams.isFollowing() ? currentMillis : Pace.millis();
             run.comparison().takeSuspects(replay);
             hasMore |= copyStaleKeys();
+        }
+        if (copying.isPresent() && copying.get().copy == null) {
+            target.watchMemory();
         }
         if (wasCopying && !isCopying) {
             run.comparison().isDue();
@@ -189,7 +206,7 @@ final class Follower implements AutoCloseable {
 
     private boolean replay(Cursor cursor) throws IOException {
         int stream = cursor.spool.number();
-        boolean isLate = Pace.millis() - currentMillis > LATE_MILLIS;
+
         long enough = cursor.position().bytes() + ROUND_BYTES;
         boolean hasMore = true;
         for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < enough; i++) {
@@ -199,7 +216,7 @@ final class Follower implements AutoCloseable {
                 replay.interrupted(stream);
             }
             hasMore = command != null;
-            if (command != null && !WITHOUT_DATA.contains(command.name()) && !accept(cursor, command, isLate)) {
+            if (command != null && !WITHOUT_DATA.contains(command.name()) && !accept(cursor, command)) {
                 return true;
             }
         }
@@ -208,7 +225,10 @@ final class Follower implements AutoCloseable {
     }
 
     /** Returns whether the stream goes on. */
-    private boolean accept(Cursor cursor, Command command, boolean isLate) {
+    private boolean accept(Cursor cursor, Command command) {
+        mayExpire |= target.hasExpiringKeys()
+                || command.name().equals("PEXPIREAT")
+                || command.name().equals("SET") && command.size() > 3;
         Position position = cursor.position();
         List<Key> keys = commands.of(position.database(), command);
         if (!keys.isEmpty()) {
@@ -217,7 +237,7 @@ final class Follower implements AutoCloseable {
                     .toList();
             run.comparison().changed(kept);
             if (kept.size() == keys.size()) {
-                replay.accept(cursor.spool.number(), position, command, keys, isLate);
+                replay.accept(cursor.spool.number(), position, command, keys, mayExpire);
             } else {
                 kept.forEach(replay::distrust);
             }
@@ -243,7 +263,10 @@ final class Follower implements AutoCloseable {
         replay.interrupted(stream);
         apply();
         SlotSet slots = replay.before(stream, position, replay.ownedBy(stream));
-        target.scan(slots, keys -> target.delete(keys.stream().filter(isFlushed).toList()));
+        target.scan(
+                slots,
+                run.values(),
+                keys -> target.delete(keys.stream().filter(isFlushed).toList()));
         replay.reached(stream, position, slots);
         if (run.from().last().isCluster()) {
             run.comparison().isDue();
@@ -255,12 +278,20 @@ final class Follower implements AutoCloseable {
         if (replay.staleKeys() == 0 || !streams.isFollowing()) {
             return false;
         }
-        Map<Key, KeyValue> read;
-        try {
-            read = KeyValue.read(source, run.from().last(), replay.nextStale(STALE_KEYS), !streams.isScanning());
-        } catch (MigrationException e) {
-            return passes(e);
+        int before = replay.staleKeys();
+        List<List<Key>> portions = fromSource(
+                        () -> KeyValue.portions(source, run.from().last(), replay.nextStale(STALE_KEYS)))
+                .orElse(List.of());
+        int copied = 0;
+        for (List<Key> portion : portions) {
+            copied += copy(fromSource(() -> KeyValue.read(source, run.from().last(), portion, !streams.isScanning()))
+                    .orElse(Map.of()));
+            apply();
         }
+        return copied > 0 && before > copied;
+    }
+
+    private int copy(Map<Key, KeyValue> read) {
         int before = replay.staleKeys();
         read.forEach((key, value) -> {
             List<Command> writes = value.payload()
@@ -281,15 +312,19 @@ final class Follower implements AutoCloseable {
             }
         });
         run.comparison().changed(read.keySet());
-        return replay.staleKeys() > 0 && replay.staleKeys() < before;
+        return before - replay.staleKeys();
     }
 
-    /** A source that does not answer is no reason to read the positions of the target again. */
-    private static boolean passes(MigrationException failure) {
-        if (!failure.mayPass()) {
-            throw failure;
+    /** Empty if the source does not answer. That is no reason to read the positions of the target again. */
+    private <T> Optional<T> fromSource(Supplier<T> question) {
+        try {
+            return Optional.of(question.get());
+        } catch (MigrationException e) {
+            if (!e.mayPass()) {
+                throw e;
+            }
+            return Optional.empty();
         }
-        return false;
     }
 
     private void apply() {
@@ -312,20 +347,18 @@ final class Follower implements AutoCloseable {
                                     replay.settle(spool.number(), goal.layout().stableAt(master))));
             settling = Optional.empty();
         });
-        try {
-            if (areLibrariesDue && streams.isFollowing()) {
-                run.libraries().copy(source, run.from().last(), target);
+        if (areLibrariesDue && streams.isFollowing()) {
+            fromSource(() -> Libraries.of(source, run.from().last())).ifPresent(libraries -> {
+                run.libraries().copy(libraries, target);
                 areLibrariesDue = false;
-            }
-            if (settling.isEmpty()
-                    && isCheckpointDue()
-                    && !isCopying
-                    && !streams.isScanning()
-                    && !replay.unsettled().isEmpty()) {
-                settling = streams.goal(source);
-            }
-        } catch (MigrationException e) {
-            passes(e);
+            });
+        }
+        if (settling.isEmpty()
+                && isCheckpointDue()
+                && !isCopying
+                && !streams.isScanning()
+                && !replay.unsettled().isEmpty()) {
+            settling = fromSource(() -> streams.goal(source)).flatMap(goal -> goal);
         }
         if (isCheckpointDue()) {
             checkpoint();
@@ -346,6 +379,11 @@ final class Follower implements AutoCloseable {
             spool.trim();
         });
         apply();
+        target.watchMemory();
+    }
+
+    void compareLibraries() {
+        areLibrariesDue = true;
     }
 
     boolean isCopying() {

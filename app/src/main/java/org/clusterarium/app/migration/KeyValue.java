@@ -5,10 +5,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
@@ -25,6 +23,9 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
     static final Command ROLE = Command.of("ROLE");
+
+    private static final int PORTION_KEYS = 50;
+    private static final long PORTION_BYTES = 4 << 20;
 
     /** From the answer to ROLE; empty if the server is no master. */
     static OptionalLong offset(NodeReply role) {
@@ -43,36 +44,29 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
      */
     static Map<Key, KeyValue> read(Links links, Layout layout, Collection<Key> keys, boolean isExact) {
         Map<Key, KeyValue> values = new HashMap<>();
-        keys.stream().collect(Collectors.groupingBy(Key::database)).forEach((database, all) -> {
-            Map<NodeAddress, List<Key>> byMaster = byMaster(layout, all);
-            Map<NodeAddress, List<Command>> questions = new HashMap<>();
-            byMaster.forEach((master, own) -> questions.put(
-                    master,
-                    Links.in(
-                            database,
-                            own.stream()
-                                    .flatMap(key -> questions(key, isExact).stream())
-                                    .toList())));
-            links.exchange(questions).forEach((master, framed) -> {
-                List<NodeReply> replies = Links.within(master, database, framed);
-                List<Key> own = Objects.requireNonNull(byMaster.get(master));
-                int each = replies.size() / own.size();
-                for (int i = 0; i < own.size(); i++) {
-                    Key key = own.get(i);
-                    of(master, key, replies.subList(i * each, (i + 1) * each), isExact)
-                            .ifPresent(value -> values.put(key, value));
-                }
-            });
-        });
+        links.each(
+                layout,
+                keys,
+                key -> questions(key, isExact),
+                (master, key, replies) -> of(master, key, replies, isExact).ifPresent(value -> values.put(key, value)));
         return values;
     }
 
-    static Map<NodeAddress, List<Key>> byMaster(Layout layout, Collection<Key> keys) {
-        Map<NodeAddress, List<Key>> byMaster = new HashMap<>();
-        keys.forEach(key -> layout.masterOf(key.slot())
-                .ifPresent(master -> byMaster.computeIfAbsent(master.address(), any -> new ArrayList<>())
-                        .add(key)));
-        return byMaster;
+    /** Divides keys into portions that can be read at once: few keys, so that other clients hardly wait, and few bytes. */
+    static List<List<Key>> portions(Links links, Layout layout, List<Key> keys) {
+        Map<Key, NodeReply> sizes = links.about(layout, keys, "MEMORY", "USAGE");
+        List<List<Key>> portions = new ArrayList<>();
+        long bytes = 0;
+        for (Key key : keys) {
+            long size = sizes.get(key) instanceof NodeReply.Whole known ? known.value() : 0;
+            if (portions.isEmpty() || portions.getLast().size() == PORTION_KEYS || bytes + size > PORTION_BYTES) {
+                portions.add(new ArrayList<>());
+                bytes = 0;
+            }
+            portions.getLast().add(key);
+            bytes += size;
+        }
+        return portions;
     }
 
     private static List<Command> questions(Key key, boolean isExact) {

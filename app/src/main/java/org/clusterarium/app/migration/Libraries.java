@@ -5,8 +5,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.clusterarium.app.operation.frame.FunctionLibraries;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Gives every master of the target the function libraries of the source. Libraries that only the target ever had stay. */
@@ -15,20 +17,31 @@ final class Libraries {
 
     private final Set<String> seen = new HashSet<>();
 
-    /** The code of each library by its name; none if the server does not tell. */
+    /** The code of each library by its name; none if the server has no functions, or this user may not read them. */
     static Map<String, String> at(Links links, NodeAddress server) {
-        return FunctionLibraries.of(links.tryAsk(server, LIST));
+        NodeReply reply = links.tryAsk(server, LIST);
+        if (reply instanceof NodeReply.Failure error
+                && MigrationException.answered(server, "FUNCTION", error).mayPass()) {
+            throw MigrationException.answered(server, "FUNCTION", error);
+        }
+        return FunctionLibraries.of(reply);
     }
 
-    void copy(Links source, Layout from, Target target) {
+    /** Of all masters together. */
+    static Map<String, String> of(Links links, Layout layout) {
         Map<String, String> libraries = new HashMap<>();
-        from.addresses().forEach(master -> at(source, master).forEach(libraries::putIfAbsent));
+        layout.addresses().forEach(master -> at(links, master).forEach(libraries::putIfAbsent));
+        return libraries;
+    }
+
+    /** @param libraries of the source */
+    void copy(Map<String, String> libraries, Target target) {
         seen.addAll(libraries.keySet());
         for (NodeAddress master : target.layout().addresses()) {
             Map<String, String> present = at(target.links(), master);
             for (String name : seen) {
                 String code = libraries.get(name);
-                if (code == null && present.containsKey(name) && from.isComplete()) {
+                if (code == null && present.containsKey(name)) {
                     target.links().ask(master, Command.of("FUNCTION", "DELETE", name));
                 } else if (code != null && !code.equals(present.get(name))) {
                     target.links().ask(master, Command.of("FUNCTION", "LOAD", "REPLACE", code));

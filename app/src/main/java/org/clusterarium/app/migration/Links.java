@@ -3,6 +3,7 @@ package org.clusterarium.app.migration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.servers.ServerConnection;
 import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.parse.InfoParser;
@@ -187,6 +192,51 @@ final class Links implements AutoCloseable {
         }
         required(server, Command.select(database), replies.getFirst());
         return replies.subList(1, replies.size() - 1);
+    }
+
+    /**
+     * Asks the masters the same about each key. Errors are replies; keys without a master are left out.
+     *
+     * @param words of the command before the key
+     */
+    Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, String... words) {
+        Map<Key, NodeReply> answers = new HashMap<>();
+        each(
+                layout,
+                keys,
+                key -> List.of(Command.of(
+                        Stream.concat(Stream.of(words), Stream.of(key)).toArray())),
+                (master, key, replies) -> answers.put(key, replies.getFirst()));
+        return answers;
+    }
+
+    /** Gets the replies to the commands for one key. */
+    interface Answer {
+        void take(NodeAddress master, Key key, List<NodeReply> replies);
+    }
+
+    /** Sends the same number of commands for each key to its master. */
+    void each(Layout layout, Collection<Key> keys, Function<Key, List<Command>> questions, Answer answer) {
+        keys.stream().collect(Collectors.groupingBy(Key::database)).forEach((database, all) -> {
+            Map<NodeAddress, List<Key>> byMaster = new HashMap<>();
+            all.forEach(key -> layout.masterOf(key.slot())
+                    .ifPresent(master -> byMaster.computeIfAbsent(master.address(), any -> new ArrayList<>())
+                            .add(key)));
+            Map<NodeAddress, List<Command>> commands = new HashMap<>();
+            byMaster.forEach((master, own) -> commands.put(
+                    master,
+                    in(
+                            database,
+                            own.stream().map(questions).flatMap(List::stream).toList())));
+            exchange(commands).forEach((master, framed) -> {
+                List<NodeReply> replies = within(master, database, framed);
+                List<Key> own = Objects.requireNonNull(byMaster.get(master));
+                int each = replies.size() / own.size();
+                for (int i = 0; i < own.size(); i++) {
+                    answer.take(master, own.get(i), replies.subList(i * each, (i + 1) * each));
+                }
+            });
+        });
     }
 
     /** Hands over all keys of a server in portions, each of one database, without the position keys. */

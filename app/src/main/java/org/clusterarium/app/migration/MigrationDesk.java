@@ -9,16 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.topology.HashSlot;
 
 /** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} if they cannot. */
 public final class MigrationDesk {
     /** These are accepted for one start only. */
-    private static final Set<Kind> ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
+    static final Set<Kind> ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
 
     private final Path path;
     private final Optional<MigrationRecord> earlier;
@@ -93,6 +96,13 @@ public final class MigrationDesk {
         return run;
     }
 
+    /** The next start runs this command first. For a switch that is done, but whose command has failed. */
+    public void redirectAgain(String command) {
+        try (MigrationFolder folder = take(Set.of())) {
+            folder.save(folder.record().redirecting(Optional.of(command)));
+        }
+    }
+
     private MigrationFolder take(Set<Kind> accepted) {
         return MigrationFolder.take(path, saved -> {
             if (!saved.map(MigrationRecord::switches).equals(earlier.map(MigrationRecord::switches))) {
@@ -116,22 +126,46 @@ public final class MigrationDesk {
         try (MigrationFolder folder = take(Set.of());
                 WriteAccess used = new WriteAccess(from, folder.record().from().name(), folder);
                 WriteAccess left = new WriteAccess(to, folder.record().to().name(), folder)) {
+            int slots = PositionKeys.count(from.complete(), to.complete());
             used.open();
             if (reopens) {
                 left.open();
             }
             if (folder.record().switches() > 0) {
-                MigrationRun.deletePositions(used);
+                MigrationRun.deletePositions(used, slots);
                 used.deleteUser();
             }
-            MigrationRun.deletePositions(left);
+            MigrationRun.deletePositions(left, slots);
             left.deleteUser();
-            String commands = left.closed().stream()
-                    .map(rights -> "ACL SETUSER " + rights.user() + " " + rights.commands())
-                    .distinct()
-                    .collect(Collectors.joining("; "));
+            List<Notice> notes = Stream.of(used, left)
+                    .flatMap(side -> side.stillClosed().stream())
+                    .toList();
             folder.delete();
-            return commands.isEmpty() ? List.of() : List.of(Notice.of(Kind.STILL_READ_ONLY, to.name(), commands));
+            return notes;
+        }
+    }
+
+    /**
+     * Ends a migration whose other side is gone: the deployment that applications had left becomes writable again. It lacks the writes that did not reach it.
+     *
+     * @param root the folder of all migrations
+     */
+    public static List<Notice> reopen(Path root, Side side) {
+        side.complete();
+        Path path = MigrationFolder.all(root).entrySet().stream()
+                .filter(entry -> entry.getValue().switches() > 0
+                        && !Collections.disjoint(entry.getValue().to().servers(), side.places()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow(() -> new MigrationException(Kind.NOT_BEGUN));
+        try (MigrationFolder folder = MigrationFolder.take(path, saved -> saved);
+                WriteAccess left = new WriteAccess(side, folder.record().to().name(), folder)) {
+            left.openMasters();
+            MigrationRun.deletePositions(left, HashSlot.COUNT);
+            left.deleteUser();
+            List<Notice> notes = left.stillClosed().stream().toList();
+            folder.delete();
+            return notes;
         }
     }
 }

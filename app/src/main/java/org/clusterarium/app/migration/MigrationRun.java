@@ -1,6 +1,7 @@
 package org.clusterarium.app.migration;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +70,7 @@ public final class MigrationRun implements Migration {
         this.from = new WriteAccess(from, folder.record().from().name(), folder);
         this.to = new WriteAccess(to, folder.record().to().name(), folder);
         this.preview = preview;
-        this.accepted = accepted;
+        this.accepted = new HashSet<>(accepted);
         Thread.ofPlatform().name("migration").start(this::run);
     }
 
@@ -76,8 +78,8 @@ public final class MigrationRun implements Migration {
         try (folder) {
             try {
                 // the last process may have died in a switch
-                from.open();
                 Direction current = turn(streams());
+                persistently(from::openMasters);
                 redirect();
                 if (folder.record().switches() > 0) {
                     tidyUp(current);
@@ -109,7 +111,15 @@ public final class MigrationRun implements Migration {
 
     private Direction turn(Streams streams) {
         Direction next = new Direction(
-                from.side(), to, streams, new Values(preview.to(), accepted), progress, preview.isResumed());
+                from.side(),
+                to,
+                streams,
+                new Values(
+                        preview.from(),
+                        preview.to(),
+                        Set.copyOf(accepted),
+                        folder.record().switches() > 0),
+                progress);
         direction = next;
         return next;
     }
@@ -171,18 +181,19 @@ public final class MigrationRun implements Migration {
         WriteAccess left = from;
         from = to;
         to = left;
+        accepted.removeAll(MigrationDesk.ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         // before applications write, for the backlog may hold only a moment of their writes
         Streams streams = streams();
         Direction next = turn(streams);
         try {
-            persistently(from::open);
+            persistently(from::openMasters);
             for (long enough = Pace.millis() + CONNECT_MILLIS; !streams.isFollowing() && Pace.millis() < enough; ) {
                 Pace.sleep(1);
             }
             redirect();
         } finally {
-            pauseMillis = OptionalLong.of(change.release());
+            pauseMillis = OptionalLong.of(change.millis());
             current.close();
             folder.deleteOtherStreams();
         }
@@ -215,27 +226,32 @@ public final class MigrationRun implements Migration {
                 .map(NodeAddress::hostAndPort)
                 .collect(Collectors.joining(","));
         try {
-            SystemCommands.inShell(
-                    command.get(),
-                    Map.of(
-                            "CLUSTERARIUM_FROM",
-                            to.side().name(),
-                            "CLUSTERARIUM_TO",
-                            from.side().name(),
-                            "CLUSTERARIUM_MASTERS",
-                            masters),
-                    "");
+            if (!command.get().isBlank()) {
+                SystemCommands.inShell(
+                        command.get(),
+                        Map.of(
+                                "CLUSTERARIUM_FROM",
+                                to.side().name(),
+                                "CLUSTERARIUM_TO",
+                                from.side().name(),
+                                "CLUSTERARIUM_MASTERS",
+                                masters),
+                        "");
+            }
         } catch (IOException | InterruptedException e) {
             throw new MigrationException(Kind.REDIRECT_FAILED, from.side().name(), String.valueOf(e.getMessage()));
         } finally {
-            folder.save(folder.record().redirected());
+            to.dismissClients();
+            folder.save(folder.record().redirecting(Optional.empty()));
         }
     }
 
     /** Deletes the position keys where the applications are now. Their deletion must not fill the backlog after this process has ended. */
     private void tidyUp(Direction current) {
+        from.stillClosed().ifPresent(progress::note);
         persistently(() -> {
-            deletePositions(from);
+            deletePositions(
+                    from, PositionKeys.count(from.side().last(), to.side().last()));
             from.deleteUser();
             Optional<Streams.Goal> goal = current.streams().goal(from.links());
             for (long enough = Pace.millis() + BETWEEN_TRIES_MILLIS;
@@ -245,10 +261,10 @@ public final class MigrationRun implements Migration {
         });
     }
 
-    static void deletePositions(WriteAccess at) {
+    static void deletePositions(WriteAccess at, int slots) {
         try (Target target = new Target(at.side(), at::login, (risk, facts) -> {}, new Progress())) {
             target.connect();
-            target.deletePositions();
+            target.deletePositions(slots);
         }
     }
 

@@ -13,6 +13,7 @@ import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.text.PlainText;
@@ -26,6 +27,12 @@ import org.clusterarium.model.topology.SlotSet;
  */
 final class Receiver implements AutoCloseable {
     private static final Command ACK = Command.of("REPLCONF", "ACK", 0);
+    /**
+     * Valkey refuses CLUSTER SETSLOT unless all replicas of version 8 or newer acknowledge it. So the receiver takes its version back, in the only form of
+     * REPLCONF that gets no answer.
+     */
+    private static final Command ACK_TO_VALKEY = Command.of("REPLCONF", "version", "7.2.4", "ACK", 0);
+
     private static final int READ_MILLIS = 100;
     private static final long SILENCE_MILLIS = 60_000;
     private static final int BUFFER_BYTES = 256 << 10;
@@ -35,6 +42,7 @@ final class Receiver implements AutoCloseable {
     private final Streams streams;
     private volatile Optional<ServerConnection> connection = Optional.empty();
     private volatile boolean isClosed;
+    private Command acknowledgement = ACK;
 
     Receiver(Side source, NodeAddress master, Streams streams) {
         this.source = source;
@@ -56,12 +64,7 @@ final class Receiver implements AutoCloseable {
             boolean isFull = answer[0].equals("+FULLRESYNC");
             Spool spool = isFull
                     ? streams.begin(
-                            master,
-                            new Spool.Head(
-                                    answer[1],
-                                    Long.parseLong(answer[2]),
-                                    before.and(source.look().stableAt(master)),
-                                    -1))
+                            master, new Spool.Head(answer[1], Long.parseLong(answer[2]), before.and(stableNow()), -1))
                     : earlier.orElseThrow(
                             () -> new IOException("The server continues a stream that was not asked for"));
             spool.connected(master);
@@ -80,12 +83,25 @@ final class Receiver implements AutoCloseable {
         }
     }
 
+    /** A large master does not answer while it forks. */
+    private SlotSet stableNow() throws IOException {
+        for (long enough = Pace.millis() + SILENCE_MILLIS;
+                !isClosed && Pace.millis() < enough;
+                Pace.sleep(READ_MILLIS)) {
+            Layout layout = source.look();
+            if (layout.masterAt(master).isPresent()) {
+                return layout.stableAt(master);
+            }
+        }
+        throw new IOException("The server is no master any more");
+    }
+
     private String askToFollow(ServerConnection link, Optional<Spool> earlier) throws IOException {
         link.patience(SILENCE_MILLIS);
         // without this version, Valkey 9 cannot send hashes whose fields expire. Other servers refuse the option
         send(link, Command.of("REPLCONF", "capa", "eof", "capa", "psync2"), Command.of("REPLCONF", "version", "9.0.0"));
         link.reply();
-        link.reply();
+        acknowledgement = link.reply().isOk() ? ACK_TO_VALKEY : ACK;
         send(
                 link,
                 earlier.map(spool -> Command.of("PSYNC", spool.head().replicationId(), spool.endOffset() + 1))
@@ -148,7 +164,7 @@ final class Receiver implements AutoCloseable {
             long now = Pace.millis();
             // after a snapshot, the master sends commands only if an ACK comes after its child process has ended
             if (now - acknowledged >= (now - began < 2_000 ? READ_MILLIS : 1_000)) {
-                send(link, ACK);
+                send(link, acknowledgement);
                 acknowledged = now;
             }
             try {

@@ -3,10 +3,13 @@ package org.clusterarium.app.migration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.ServerConnection;
@@ -18,6 +21,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -30,13 +34,14 @@ public final class Side {
     private final LettuceClusterGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
     private final Set<NodeAddress> known = new LinkedHashSet<>();
+    private boolean hasSentinels;
     private volatile Layout last = new Layout(false, List.of(), List.of());
 
     /**
      * @param way the SSH server behind which it is, or empty: the same address can be another server there
      * @param gateway in mode OPERATE
      * @param servers where they are reached
-     * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels
+     * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels, or if none answers
      */
     public Side(
             String name,
@@ -67,18 +72,42 @@ public final class Side {
 
     private Layout ask() {
         Optional<NodeAddress> named = sentinels.get().map(NodeAddress::withoutBus);
+        hasSentinels |= named.isPresent();
+        if (hasSentinels && named.isEmpty()) {
+            // they may have promoted a replica on the other side of a partition
+            return new Layout(false, List.of(), last.servers());
+        }
         List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.watcher(), gateway.routes())
                 .of(named.map(List::of).orElse(List.copyOf(known))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.ofOthers(answers));
         }
-        Layout layout = Layout.of(answers, named);
+        Layout layout = Layout.of(answers, named, runIds(answers));
         if (layout.isCluster() && layout.isComplete()) {
             // a node that has left may join another cluster
             known.clear();
         }
         known.addAll(layout.servers());
         return layout;
+    }
+
+    /** Of the masters. A survey does not have them for a cluster. */
+    private Map<NodeAddress, String> runIds(List<NodeObservation> answers) {
+        Map<NodeAddress, CompletableFuture<NodeReply>> replies = new HashMap<>();
+        answers.stream()
+                .filter(answer -> answer.info().master())
+                .forEach(answer -> replies.put(
+                        answer.address(),
+                        gateway.watcher()
+                                .send(answer.address(), NodeCommand.of("INFO", "server"))
+                                .toCompletableFuture()));
+        Map<NodeAddress, String> runIds = new HashMap<>();
+        // a service that hides the run id is at least told apart by its address
+        replies.forEach((master, reply) -> reply.join()
+                .text()
+                .ifPresent(info ->
+                        runIds.put(master, InfoParser.parse(info).text("run_id").orElse(master.hostAndPort()))));
+        return runIds;
     }
 
     /** The result of the last look. */

@@ -6,12 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
-import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Position;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
@@ -27,8 +25,6 @@ final class SnapshotCopy implements AutoCloseable {
     private static final int PORTION_BYTES = 1 << 20;
     /** Shorter strings are written by SET, which costs the target less than RESTORE. */
     private static final int LONGEST_TEXT = 4 << 10;
-    /** With fewer keys, a loss of half of them can be ordinary work. */
-    private static final int MANY_KEYS = 100;
 
     private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
 
@@ -65,28 +61,25 @@ final class SnapshotCopy implements AutoCloseable {
     void clear() throws IOException {
         SlotSet fresh = replay.before(spool.number(), 0, wanted);
         if (!fresh.isEmpty()) {
-            requireNoLoss(fresh.and(replay.copiedEarlier()));
-            target.scan(fresh, target::delete);
+            requireNoLoss(values.isWayBack() ? fresh : fresh.and(replay.copiedEarlier()));
+            target.scan(fresh, values, target::delete);
             replay.begin(spool.number(), fresh);
         }
     }
 
-    /** A master that restarts without its data would empty the only copy that is left. */
     private void requireNoLoss(SlotSet slots) throws IOException {
-        AtomicLong before = new AtomicLong();
-        target.scan(slots, keys -> before.addAndGet(keys.size()));
+        long before = target.count(slots, values);
         long now = 0;
         RdbFile counted = RdbFile.open(source, false);
-        while (2 * now < before.get() && counted.next()) {
+        while (2 * now < before && counted.next()) {
             now += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
         }
-        if (2 * now < before.get() && (now == 0 || before.get() >= MANY_KEYS)) {
-            values.require(
-                    Kind.SOURCE_EMPTY,
-                    spool.master().map(NodeAddress::hostAndPort).orElse(""),
-                    now,
-                    before.get());
-        }
+        values.requireNoLoss(
+                spool.master()
+                        .map(NodeAddress::hostAndPort)
+                        .orElse(values.from().name()),
+                now,
+                before);
     }
 
     /** After the last key that the target has confirmed. */

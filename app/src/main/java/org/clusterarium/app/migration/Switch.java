@@ -3,6 +3,7 @@ package org.clusterarium.app.migration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -16,7 +17,6 @@ import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the target the deployment that applications use. Until the record says so, every failure leaves the source as it was.
@@ -32,8 +32,8 @@ final class Switch {
     /** Leaves time for the other steps within one second. */
     private static final long DRAIN_MILLIS = 600;
 
+    private static final long REPLICAS_MILLIS = 300;
     private static final long PAUSE_MILLIS = 3_000;
-    private static final Command UNPAUSE = Command.of("CLIENT", "UNPAUSE");
 
     private final Direction direction;
     private final WriteAccess source;
@@ -65,7 +65,8 @@ final class Switch {
         if (canFollow) {
             direction.target().layout().addresses().forEach(this::createBacklog);
         }
-        drain(PAUSE_MILLIS);
+        direction.compareLibraries();
+        drain(PAUSE_MILLIS, () -> true);
         try {
             if (stopsWrites) {
                 source.remember(from);
@@ -75,19 +76,21 @@ final class Switch {
             if (stopsWrites) {
                 source.links()
                         .change(Links.each(from.addresses(), Command.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
-                drain(DRAIN_MILLIS);
+                drain(DRAIN_MILLIS, direction::isClean);
                 source.close(from);
             }
             if (!source.side().complete().processes().equals(from.processes())) {
                 throw new MigrationException(Kind.NO_MASTER, source.side().name());
             }
             // if this process was slow, the pause has ended before the source became read-only
-            drain(DRAIN_MILLIS);
+            drain(DRAIN_MILLIS, direction::isClean);
+            awaitReplicas();
+            direction.target().watchMemory();
             requireSameTarget();
             saveOffsets(canFollow);
             folder.save(folder.record().switched(redirect));
         } catch (RuntimeException e) {
-            giveUp(from);
+            giveUp();
             throw e;
         } finally {
             direction.progress().hurry(false);
@@ -126,18 +129,34 @@ final class Switch {
     }
 
     /** Until the target has everything that the source has now. */
-    private void drain(long mostMillis) {
+    private void drain(long mostMillis, BooleanSupplier isClean) {
         long enough = Pace.millis() + mostMillis;
         Optional<Streams.Goal> goal = direction.streams().goal(source.links());
         while (goal.isPresent() && Pace.millis() < enough && direction.isInStep()) {
             boolean hasMore = direction.work();
-            if (goal.get().isReached() && direction.isClean() && direction.isInStep()) {
+            if (goal.get().isReached() && isClean.getAsBoolean() && direction.isInStep()) {
                 return;
             } else if (!hasMore) {
                 direction.streams().await(1);
             }
         }
         throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+    }
+
+    /** A failover of the target right after the switch must not lose the last writes. */
+    private void awaitReplicas() {
+        List<NodeAddress> replicated = direction.target().layout().masters().stream()
+                .filter(Layout.Master::hasReplicas)
+                .map(Layout.Master::address)
+                .toList();
+        Collection<List<NodeReply>> copies = direction
+                .target()
+                .links()
+                .exchange(Links.each(replicated, Command.of("WAIT", 1, REPLICAS_MILLIS)))
+                .values();
+        if (copies.contains(List.of(new NodeReply.Whole(0)))) {
+            throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+        }
     }
 
     private void saveOffsets(boolean canFollow) {
@@ -151,9 +170,9 @@ final class Switch {
                     .limit(1)
                     .forEach(slot -> commands.add(Command.of("HSET", PositionKeys.of(slot), "switch", Pace.millis())));
             commands.add(Command.of("INFO", "replication"));
-            NodeReply reply =
-                    direction.target().links().send(master.address(), commands).getLast();
-            InfoReply info = InfoParser.parse(Links.required(master.address(), commands.getLast(), reply)
+            List<NodeReply> replies = direction.target().links().send(master.address(), commands);
+            Links.required(master.address(), commands.getFirst(), replies.getFirst());
+            InfoReply info = InfoParser.parse(Links.required(master.address(), commands.getLast(), replies.getLast())
                     .text()
                     .orElse(""));
             Spool.Head head = new Spool.Head(
@@ -169,37 +188,18 @@ final class Switch {
         }
     }
 
-    private void giveUp(Layout from) {
+    private void giveUp() {
         try {
             source.open();
         } finally {
             if (stopsWrites) {
-                from.addresses().forEach(master -> quietly(master, UNPAUSE));
+                source.unpause();
             }
         }
     }
 
-    /** Disconnects the clients of the old deployment, so that they look for the new one. Returns how long writes were paused. */
-    long release() {
-        long millis = Pace.millis() - beganMillis;
-        if (stopsWrites) {
-            for (NodeAddress server : source.side().last().servers()) {
-                quietly(
-                        server,
-                        Command.of("CLIENT", "KILL", "TYPE", "normal"),
-                        Command.of("CLIENT", "KILL", "TYPE", "pubsub"),
-                        UNPAUSE);
-            }
-        }
-        return millis;
-    }
-
-    private void quietly(NodeAddress server, Command... commands) {
-        try {
-            source.links().change(Links.each(List.of(server), commands));
-        } catch (MigrationException e) {
-            // the pause ends by itself
-            LoggerFactory.getLogger(Switch.class).debug("{} was not released", server.hostAndPort(), e);
-        }
+    /** Since the writes were paused. */
+    long millis() {
+        return Pace.millis() - beganMillis;
     }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,8 +27,9 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.Write;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.text.KeyName;
-import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -34,6 +37,8 @@ import org.clusterarium.model.topology.SlotSet;
 final class Target implements AutoCloseable {
     private static final String CLIENT_NAME = "clusterarium-migration";
     private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
+    private static final Set<String> OWN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
+
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
     /** For a slot that is moving. After that the user is told. */
     private static final long PATIENCE_MILLIS = 5_000;
@@ -46,6 +51,8 @@ final class Target implements AutoCloseable {
     private final Risks risks;
     private final Progress progress;
     private Layout layout;
+    private final Map<NodeAddress, Long> evictedKeys = new HashMap<>();
+    private boolean hasExpiringKeys;
     private long longestWord = USUAL_BULK_BYTES;
 
     /** Throws unless the user has accepted the risk. */
@@ -78,6 +85,8 @@ final class Target implements AutoCloseable {
     void connect() {
         links.close();
         layout = side.complete();
+        evictedKeys.clear();
+        watchMemory();
         // a value is in memory several times while it is converted
         longestWord = Runtime.getRuntime().maxMemory() / 6;
         for (NodeAddress master : layout.addresses()) {
@@ -128,6 +137,9 @@ final class Target implements AutoCloseable {
      */
     void apply(List<Transaction> transactions, Consumer<Key> failed) {
         run(transactions, true, (transaction, replies) -> {
+            if (transaction.isSingle()) {
+                return;
+            }
             List<Write> framed = transaction.withFrame();
             List<NodeReply> results = replies.getLast().items();
             for (int i = 0; i < results.size(); i++) {
@@ -198,7 +210,7 @@ final class Target implements AutoCloseable {
                 List<Write> writes = isAtomic ? part.withFrame() : part.writes();
                 List<NodeReply> own = replies.subList(at, at + writes.size());
                 at += writes.size();
-                refusal(part, writes, own, isAtomic)
+                refusal(part, writes, own, isAtomic && !part.isSingle())
                         .ifPresentOrElse(why -> refused.put(part, why), () -> done.accept(part, own));
             }
         });
@@ -246,17 +258,53 @@ final class Target implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Hands over all keys of the slots in portions. */
-    void scan(SlotSet slots, Consumer<List<Key>> portion) {
+    /** Hands over the keys of the slots in portions, without those that the source cannot have. */
+    void scan(SlotSet slots, Values values, Consumer<List<Key>> portion) {
         for (Layout.Master master : layout.masters()) {
             if (!master.slots().and(slots).isEmpty()) {
-                links.scan(
-                        master.address(),
-                        keys -> portion.accept(keys.stream()
-                                .filter(key -> slots.contains(key.slot()))
-                                .toList()));
+                links.scan(master.address(), all -> {
+                    List<Key> keys = all.stream()
+                            .filter(key -> slots.contains(key.slot()) && values.isInSource(key))
+                            .toList();
+                    portion.accept(values.keepsModules() ? withoutModules(keys) : keys);
+                });
             }
         }
+    }
+
+    private List<Key> withoutModules(List<Key> keys) {
+        Map<Key, NodeReply> types = links.about(layout, keys, "TYPE");
+        return keys.stream()
+                .filter(key -> types.getOrDefault(key, new NodeReply.Nothing())
+                        .text()
+                        .filter(OWN_TYPES::contains)
+                        .isPresent())
+                .toList();
+    }
+
+    long count(SlotSet slots, Values values) {
+        AtomicLong count = new AtomicLong();
+        scan(slots, values, keys -> count.addAndGet(keys.size()));
+        return count.get();
+    }
+
+    /** @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that */
+    void watchMemory() {
+        links.exchange(Links.each(layout.addresses(), Command.of("INFO", "stats", "keyspace")))
+                .forEach((master, replies) -> {
+                    InfoReply info = InfoParser.parse(replies.getFirst().text().orElse(""));
+                    hasExpiringKeys |= info.hasVolatileKeys()
+                            || info.number("expired_keys").orElse(0) > 0;
+                    long now = info.number("evicted_keys").orElse(0);
+                    if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
+                        risks.require(Kind.EVICTED, master.hostAndPort());
+                    }
+                });
+    }
+
+    /** As of the last {@link #watchMemory}. */
+    boolean hasExpiringKeys() {
+        return hasExpiringKeys;
     }
 
     /** @param keys all in the same database */
@@ -267,8 +315,9 @@ final class Target implements AutoCloseable {
                 .toList());
     }
 
-    void deletePositions() {
-        delete(IntStream.range(0, HashSlot.COUNT).mapToObj(PositionKeys::of).toList());
+    /** @param slots how many have a position key */
+    void deletePositions(int slots) {
+        delete(IntStream.range(0, slots).mapToObj(PositionKeys::of).toList());
     }
 
     @Override

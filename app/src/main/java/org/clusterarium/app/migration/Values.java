@@ -14,10 +14,37 @@ import org.clusterarium.model.migration.Notice.Kind;
 /**
  * Turns values of the source into commands that the target takes, and decides what it cannot store.
  *
- * @param to the target
+ * @param isWayBack whether the applications have switched: the target then has keys that were left out on the way there
  * @param accepted risks: what the target cannot store is left out
  */
-record Values(Inventory to, Set<Kind> accepted) {
+record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBack) {
+    /** With fewer keys, a loss of half of them can be ordinary work. */
+    private static final int MANY_KEYS = 100;
+
+    /** Whether the source can have such a key. Other keys of the target are never deleted. */
+    boolean isInSource(Key key) {
+        return key.database() < from.databases();
+    }
+
+    /** Whether the target may have the only copy of values of modules. */
+    boolean keepsModules() {
+        return isWayBack && accepted.contains(Kind.MODULES);
+    }
+
+    boolean comparesFieldExpiry() {
+        return from.hasFieldExpiry() && to.hasFieldExpiry();
+    }
+
+    /**
+     * A master that restarts without its data would empty the only copy that is left.
+     *
+     * @param before keys of its slots in the target
+     */
+    void requireNoLoss(String master, long now, long before) {
+        if (2 * now < before && (now == 0 || before >= MANY_KEYS)) {
+            require(Kind.SOURCE_EMPTY, master, now, before);
+        }
+    }
     /**
      * Whether the database is migrated.
      *
@@ -31,12 +58,12 @@ record Values(Inventory to, Set<Kind> accepted) {
     }
 
     void require(Kind risk, Object... facts) {
-        if (!accepted.contains(risk)) {
+        if (!accepted.contains(risk.acceptedAs())) {
             throw new MigrationException(risk, facts);
         }
     }
 
-    /** Whether the target may lack this value. */
+    /** Whether the other side may lack this value. */
     boolean mayLack(byte[] payload) {
         return accepted.contains(Kind.MODULES) && PortableValue.isOfModule(payload);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord.Rights;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,8 @@ final class WriteAccess implements AutoCloseable {
 
     private static final String ALL = "+@all";
     private static final long RETRY_MILLIS = 1_000;
+    private static final int FLAGS = 2;
+    private static final int CATEGORIES = 6;
 
     private final Side side;
     private final String name;
@@ -33,6 +37,8 @@ final class WriteAccess implements AutoCloseable {
     private final Links links;
     private final String password = UUID.randomUUID().toString();
     private long triedMillis = Pace.millis();
+    /** Rules for the commands of modules that write, but are not in the category @write. */
+    private String uncategorised = "";
 
     /** @param name of the side in the record */
     WriteAccess(Side side, String name, MigrationFolder folder) {
@@ -77,6 +83,13 @@ final class WriteAccess implements AutoCloseable {
 
     /** Saves the rights of all users, so that they can be given back even after a crash. */
     void remember(Layout layout) {
+        uncategorised = links.ask(layout.addresses().getFirst(), Command.of("COMMAND")).items().stream()
+                .map(NodeReply::items)
+                .filter(fields -> fields.size() > CATEGORIES
+                        && has(fields.get(FLAGS), "write")
+                        && !has(fields.get(CATEGORIES), "@write"))
+                .map(fields -> " -" + fields.getFirst().name().orElse(""))
+                .collect(Collectors.joining());
         List<Rights> all = new ArrayList<>(folder.record().closed());
         for (NodeAddress server : layout.servers()) {
             Set<String> known = at(server).map(Rights::user).collect(Collectors.toSet());
@@ -99,13 +112,20 @@ final class WriteAccess implements AutoCloseable {
         }
     }
 
+    private static boolean has(NodeReply list, String word) {
+        return list.items().contains(NodeReply.Text.of(word));
+    }
+
     private Stream<Rights> at(NodeAddress server) {
         return closed().stream().filter(rights -> rights.server().equals(server.hostAndPort()));
     }
 
     /** After {@link #remember}. Administrators can still move slots. */
     void close(Layout layout) {
-        change(layout, rights -> rights.commands().equals(ALL) ? "-@write +migrate +restore-asking" : "-@write");
+        change(
+                layout,
+                rights ->
+                        "-@write" + uncategorised + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : ""));
     }
 
     /** A server that has restarted, or was not there during the switch, would take writes. */
@@ -123,6 +143,7 @@ final class WriteAccess implements AutoCloseable {
         if (closed().isEmpty()) {
             return;
         }
+        links.close();
         Layout layout = side.look();
         change(layout, Rights::commands);
         Set<Rights> given = layout.servers().stream().flatMap(this::at).collect(Collectors.toSet());
@@ -130,6 +151,52 @@ final class WriteAccess implements AutoCloseable {
                 .withClosed(folder.record().closed().stream()
                         .filter(rights -> !given.contains(rights))
                         .toList()));
+    }
+
+    /** @throws MigrationException unless all masters take writes afterwards */
+    void openMasters() {
+        open();
+        if (!closed().isEmpty()
+                && side.complete().addresses().stream()
+                        .anyMatch(master -> at(master).findAny().isPresent())) {
+            throw new MigrationException(Notice.Kind.NO_MASTER, side.name());
+        }
+    }
+
+    /** Which servers are still read-only, and how to change that. */
+    Optional<Notice> stillClosed() {
+        String servers = closed().stream().map(Rights::server).distinct().collect(Collectors.joining(", "));
+        String commands = closed().stream()
+                .map(rights -> "ACL SETUSER " + rights.user() + " " + rights.commands())
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return Optional.of(Notice.of(Notice.Kind.STILL_READ_ONLY, servers, commands))
+                .filter(any -> !servers.isEmpty());
+    }
+
+    /** Ends a pause of writes. It also ends by itself, so a failure does no harm. */
+    void unpause() {
+        quietly(Command.of("CLIENT", "UNPAUSE"));
+    }
+
+    /** Disconnects the clients of a read-only deployment, so that they look for the other one. A client that waits for a list would take what is replayed. */
+    void dismissClients() {
+        if (!closed().isEmpty()) {
+            quietly(
+                    Command.of("CLIENT", "KILL", "TYPE", "normal"),
+                    Command.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                    Command.of("CLIENT", "UNPAUSE"));
+        }
+    }
+
+    private void quietly(Command... commands) {
+        for (NodeAddress server : side.last().servers()) {
+            try {
+                links.change(Links.each(List.of(server), commands));
+            } catch (MigrationException e) {
+                LoggerFactory.getLogger(WriteAccess.class).debug("{} was not released", server.hostAndPort(), e);
+            }
+        }
     }
 
     /** Now and then tries again to open servers that did not answer. They would refuse writes after a failover. */

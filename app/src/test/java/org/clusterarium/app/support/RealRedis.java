@@ -183,8 +183,17 @@ public final class RealRedis implements AutoCloseable {
 
     /** The same with another version, and with these options added. */
     public void startAgain(TestServer version, String... options) {
+        startAgainAs(version.server(), options);
+    }
+
+    /** The same version, with these options added. */
+    public void startAgainWith(String... options) {
+        startAgainAs(command.getFirst(), options);
+    }
+
+    private void startAgainAs(String program, String... options) {
         List<String> other = new ArrayList<>(command);
-        other.set(0, version.server());
+        other.set(0, program);
         other.addAll(List.of(options));
         List<String> usual = command;
         command = other;

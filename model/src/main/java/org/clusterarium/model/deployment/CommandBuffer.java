@@ -17,6 +17,9 @@ public final class CommandBuffer {
     private static final byte[][] SHORT_HEADS =
             IntStream.range(0, 256).mapToObj(length -> head('$', length)).toArray(byte[][]::new);
 
+    private static final byte[][] SHORT_COMMANDS =
+            IntStream.range(0, 16).mapToObj(words -> head('*', words)).toArray(byte[][]::new);
+
     private byte[] bytes;
     private int length;
 
@@ -44,7 +47,7 @@ public final class CommandBuffer {
 
     /** Begins a command; as many words must follow. */
     public void begin(int words) {
-        put(head('*', words));
+        put(words < SHORT_COMMANDS.length ? SHORT_COMMANDS[words] : head('*', words));
     }
 
     public void word(byte[] word) {

@@ -28,32 +28,41 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
      * @param open slots that are moving from or to it
      * @param histories its replication id, and the one before its last failover
      */
-    public record Master(NodeAddress address, String runId, SlotSet slots, SlotSet open, Set<String> histories) {}
+    public record Master(
+            NodeAddress address,
+            String runId,
+            SlotSet slots,
+            SlotSet open,
+            Set<String> histories,
+            boolean hasReplicas) {}
 
     /**
      * From what the servers say about themselves.
      *
      * @param named the master that Sentinels name; empty without Sentinels
+     * @param runIds of the servers that say they are masters; one that is missing here has not answered
      */
-    public static Layout of(List<NodeObservation> answers, Optional<NodeAddress> named) {
+    public static Layout of(
+            List<NodeObservation> answers, Optional<NodeAddress> named, Map<NodeAddress, String> runIds) {
         List<NodeAddress> servers =
                 answers.stream().map(answer -> answer.address().withoutBus()).toList();
         boolean isCluster = answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS));
-        List<NodeObservation> claiming =
-                answers.stream().filter(answer -> answer.info().master()).toList();
+        List<NodeObservation> claiming = answers.stream()
+                .filter(answer -> runIds.containsKey(answer.address()))
+                .toList();
         if (isCluster) {
-            return new Layout(true, ofCluster(claiming), servers);
+            return new Layout(true, ofCluster(claiming, runIds), servers);
         }
         List<Master> masters = claiming.stream()
                 .filter(answer ->
                         named.map(answer.address().withoutBus()::equals).orElse(true))
-                .map(answer -> master(answer, SlotSet.ALL, SlotSet.EMPTY))
+                .map(answer -> master(answer, runIds, SlotSet.ALL, SlotSet.EMPTY))
                 .toList();
         return new Layout(false, masters.size() == 1 ? masters : List.of(), servers);
     }
 
     /** Of two masters that claim a slot, the one with the higher config epoch has it. */
-    private static List<Master> ofCluster(List<NodeObservation> claiming) {
+    private static List<Master> ofCluster(List<NodeObservation> claiming, Map<NodeAddress, String> runIds) {
         Map<NodeObservation, ClusterNode> selves = new LinkedHashMap<>();
         claiming.forEach(answer -> answer.view().myself().ifPresent(self -> selves.put(answer, self)));
         List<Map.Entry<NodeObservation, ClusterNode>> newestFirst = new ArrayList<>(selves.entrySet());
@@ -66,19 +75,20 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
                     entry.getValue().openSlots().stream().map(OpenSlot::slot).toList());
             free = free.minus(slots);
             if (!slots.isEmpty() || !open.isEmpty()) {
-                masters.add(master(entry.getKey(), slots, open));
+                masters.add(master(entry.getKey(), runIds, slots, open));
             }
         }
         return masters;
     }
 
-    private static Master master(NodeObservation answer, SlotSet slots, SlotSet open) {
+    private static Master master(NodeObservation answer, Map<NodeAddress, String> runIds, SlotSet slots, SlotSet open) {
         return new Master(
                 answer.address().withoutBus(),
-                answer.runId(),
+                runIds.getOrDefault(answer.address(), ""),
                 slots,
                 open,
-                answer.info().histories());
+                answer.info().histories(),
+                !answer.info().replicas().isEmpty());
     }
 
     /** Slots without a master that answers. */

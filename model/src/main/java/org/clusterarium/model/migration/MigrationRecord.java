@@ -16,7 +16,7 @@ import org.clusterarium.model.text.RecordCodec;
  * @param closed the rights that were taken from the users of a deployment, to make it read-only
  * @param switches how often the applications have changed sides
  * @param lastStream the highest number that a stream has had
- * @param redirect the user's command, until it has run after a switch
+ * @param redirect the user's command, which may be blank. Present from a switch until the clients have been sent away
  */
 public record MigrationRecord(
         Side from,
@@ -75,17 +75,10 @@ public record MigrationRecord(
 
     /** @param command that redirects the applications; empty for none */
     public MigrationRecord switched(String command) {
-        return new MigrationRecord(
-                to,
-                from,
-                accepted,
-                closed,
-                switches + 1,
-                lastStream,
-                Optional.of(command).filter(text -> !text.isBlank()));
+        return new MigrationRecord(to, from, accepted, closed, switches + 1, lastStream, Optional.of(command));
     }
 
-    public MigrationRecord redirected() {
-        return new MigrationRecord(from, to, accepted, closed, switches, lastStream, Optional.empty());
+    public MigrationRecord redirecting(Optional<String> command) {
+        return new MigrationRecord(from, to, accepted, closed, switches, lastStream, command);
     }
 }

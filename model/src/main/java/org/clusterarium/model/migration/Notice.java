@@ -49,6 +49,7 @@ public record Notice(Kind kind, List<Object> facts) {
 
         TARGET_NOT_EMPTY(Level.RISK),
         LOW_MEMORY(Level.RISK),
+        EVICTED(Level.RISK),
         DATABASES(Level.RISK),
         MODULES(Level.RISK),
         FIELD_EXPIRY(Level.RISK),
@@ -75,6 +76,11 @@ public record Notice(Kind kind, List<Object> facts) {
 
         Kind(Level level) {
             this.level = level;
+        }
+
+        /** The risk that a user accepts to get past this one. */
+        public Kind acceptedAs() {
+            return this == EVICTED ? LOW_MEMORY : this;
         }
 
         public Level level() {

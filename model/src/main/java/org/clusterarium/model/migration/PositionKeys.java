@@ -26,6 +26,11 @@ public final class PositionKeys {
         return tags;
     }
 
+    /** How many there are. Without a cluster on either side, that of slot 0 stands for all keys. */
+    public static int count(Layout one, Layout other) {
+        return one.isCluster() || other.isCluster() ? HashSlot.COUNT : 1;
+    }
+
     /** @param slot from 0 to 16383 */
     public static Key of(int slot) {
         return new Key(0, PREFIX + "{" + TAGS[slot] + "}");

@@ -102,6 +102,11 @@ public final class Replay {
         return where(slot -> slot.owner() == stream);
     }
 
+    /** Whether a migration has ever written to this target. */
+    public boolean isKnown() {
+        return slots.stream().anyMatch(slot -> slot.wasCopied() || slot.applied(NO_STREAM) >= 0);
+    }
+
     /** The slots that have anything of any stream. */
     public SlotSet copiedEarlier() {
         return where(SlotState::wasCopied);
@@ -148,9 +153,9 @@ public final class Replay {
      * Takes a command of a stream.
      *
      * @param keys as {@link CommandKeys#of} finds them; at least one
-     * @param isLate whether the command is so old that its keys may have expired in the target since then
+     * @param mayExpire whether the target has keys that expire: one may be gone there, although the source still had it
      */
-    public void accept(int stream, Position position, Command command, List<Key> keys, boolean isLate) {
+    public void accept(int stream, Position position, Command command, List<Key> keys, boolean mayExpire) {
         List<Command> parts = CommandKeys.split(command);
         BitSet touched = new BitSet();
         for (Command part : parts) {
@@ -165,13 +170,13 @@ public final class Replay {
                 }
             }
             if (!due.isEmpty()) {
-                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), isLate);
+                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), mayExpire);
             }
         }
         touched.stream().forEach(slot -> changing(slot).applied(stream, position.bytes()));
     }
 
-    private void write(int stream, Position position, Write write, boolean isWhole, boolean isLate) {
+    private void write(int stream, Position position, Write write, boolean isWhole, boolean mayExpire) {
         int number = slotOf(write.keys().getFirst());
         SlotState slot = changing(number);
         String name = write.command().name();
@@ -195,7 +200,7 @@ public final class Replay {
             write.keys().forEach(this::distrust);
             return;
         }
-        if (isLate && !name.equals("UNLINK") && !isOverwriting(write.command())) {
+        if (mayExpire && !name.equals("UNLINK") && !isOverwriting(write.command())) {
             write.keys().forEach(key -> slot.add(new Write(key.database(), Command.of("EXISTS", key), List.of(key))));
         }
         slot.add(write);

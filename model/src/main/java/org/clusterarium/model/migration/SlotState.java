@@ -81,7 +81,7 @@ final class SlotState {
     }
 
     boolean wasCopied() {
-        return !applied.isEmpty();
+        return applied.keySet().stream().anyMatch(stream -> stream != Replay.NO_STREAM);
     }
 
     Set<Key> marked() {

@@ -5,8 +5,16 @@ import java.util.List;
 
 /** Writes to one slot, together with the new position of the slot. The target applies all of them or none. */
 public record Transaction(int slot, List<Write> writes) {
-    /** With MULTI, EXEC and SELECT. It begins and ends in database 0. */
+    /** One command in database 0 needs no MULTI. */
+    public boolean isSingle() {
+        return writes.size() == 1 && writes.getFirst().database() == 0;
+    }
+
+    /** With MULTI, EXEC and SELECT where they are needed. It begins and ends in database 0. */
     public List<Write> withFrame() {
+        if (isSingle()) {
+            return writes;
+        }
         List<Write> all = new ArrayList<>(writes.size() + 2);
         all.add(new Write(0, Command.MULTI, List.of()));
         int selected = 0;

@@ -1,0 +1,88 @@
+package org.clusterarium.app.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** A client of a test, for one thread. It knows nothing of the migration's own way to the servers. */
+final class Client implements AutoCloseable {
+    private final LettuceClusterGateway gateway = gateway();
+    private final Map<NodeAddress, ServerConnection> open = new HashMap<>();
+
+    static LettuceClusterGateway gateway() {
+        return LettuceClusterGateway.brief(
+                GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION));
+    }
+
+    /** Without an answer, all replies are {@link NodeReply.Unreachable}. */
+    List<NodeReply> send(NodeAddress server, List<Command> commands) {
+        try {
+            ServerConnection connection = open.get(server);
+            if (connection == null) {
+                connection = gateway.forMigration(server, NodeCommand.of("PING"));
+                open.put(server, connection);
+                connection.patience(30_000);
+            }
+            CommandBuffer buffer = new CommandBuffer();
+            commands.forEach(command -> command.writeTo(buffer));
+            connection.write(buffer);
+            List<NodeReply> replies = new ArrayList<>();
+            while (replies.size() < commands.size()) {
+                replies.add(connection.reply());
+            }
+            return replies;
+        } catch (IOException e) {
+            Optional.ofNullable(open.remove(server)).ifPresent(ServerConnection::close);
+            return Collections.nCopies(commands.size(), new NodeReply.Unreachable(e.toString(), TroubleKind.LOST));
+        }
+    }
+
+    /** Follows MOVED and ASK. The commands have keys of one slot, and the first one decides. */
+    List<NodeReply> route(NodeAddress first, List<Command> commands) {
+        List<NodeReply> replies = send(first, commands);
+        for (int i = 0;
+                i < 5
+                        && replies.getFirst() instanceof NodeReply.Failure error
+                        && error.code().matches("MOVED|ASK");
+                i++) {
+            NodeAddress other = NodeAddress.of(
+                            "127.0.0.1", Integer.parseInt(error.message().replaceAll(".*:", "")))
+                    .withoutBus();
+            List<Command> asking =
+                    new ArrayList<>(List.of(Command.of(error.code().equals("ASK") ? "ASKING" : "PING")));
+            asking.addAll(commands);
+            replies = send(other, asking).subList(1, asking.size());
+        }
+        return replies;
+    }
+
+    /** Tries twice, for the server may have closed the connection. Only for what can be repeated. */
+    NodeReply ask(NodeAddress server, Object... words) {
+        NodeReply reply = route(server, List.of(Command.of(words))).getFirst();
+        return reply.answered()
+                ? reply
+                : route(server, List.of(Command.of(words))).getFirst();
+    }
+
+    @Override
+    public void close() {
+        open.values().forEach(ServerConnection::close);
+        gateway.close();
+    }
+}

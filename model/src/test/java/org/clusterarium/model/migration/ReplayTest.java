@@ -1,0 +1,177 @@
+package org.clusterarium.model.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.SlotSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReplayTest {
+    private static final int OLD = 1;
+    private static final int NEW = 2;
+    private static final Key A = new Key(0, "{x}a");
+    private static final SlotSet SLOT = SlotSet.ofSlots(List.of(A.slot()));
+    private static final NodeReply TABLE = list(
+            entry("incr", 1, 1),
+            entry("set", 1, 1),
+            entry("del", -1, 1),
+            entry("unlink", -1, 1),
+            entry("mset", -1, 2),
+            entry("rename", 2, 1));
+
+    /** The position keys of the target. */
+    private final Map<Integer, Map<String, String>> stored = new HashMap<>();
+
+    private final CommandKeys keys = new CommandKeys(
+            list(Stream.concat(TABLE.items().stream(), Stream.of(entry("delex", 1, 1)))
+                    .toArray(NodeReply[]::new)),
+            TABLE);
+    private Replay replay = resumed();
+
+    private static NodeReply list(NodeReply... items) {
+        return new NodeReply.Sequence(List.of(items));
+    }
+
+    private static NodeReply entry(String name, int last, int step) {
+        return list(
+                NodeReply.Text.of(name),
+                new NodeReply.Whole(-2),
+                list(),
+                new NodeReply.Whole(1),
+                new NodeReply.Whole(last),
+                new NodeReply.Whole(step));
+    }
+
+    private Replay resumed() {
+        return new Replay(
+                IntStream.range(0, HashSlot.COUNT)
+                        .mapToObj(slot -> list(stored.getOrDefault(slot, Map.of()).entrySet().stream()
+                                .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                                .map(NodeReply.Text::of)
+                                .toArray(NodeReply[]::new)))
+                        .toList(),
+                keys,
+                true);
+    }
+
+    @BeforeEach
+    void begin() {
+        replay.begin(OLD, SlotSet.ALL);
+        commit();
+    }
+
+    private void accept(int stream, long position, String line) {
+        Command command = Command.of((Object[]) line.split(" "));
+        replay.accept(stream, new Position(position, 0), command, keys.of(0, command), false);
+    }
+
+    /** Returns the writes to the user's keys. */
+    private List<String> commit() {
+        List<String> lines = new ArrayList<>();
+        for (Transaction transaction : replay.take()) {
+            for (Write write : transaction.writes()) {
+                Command command = write.command();
+                assertThat(HashSlot.of(command.word(1))).isEqualTo(transaction.slot());
+                Map<String, String> fields = stored.computeIfAbsent(transaction.slot(), slot -> new HashMap<>());
+                switch (command.name()) {
+                    case "HSET" ->
+                        IntStream.range(1, command.size() / 2)
+                                .forEach(i -> fields.put(command.text(2 * i), command.text(2 * i + 1)));
+                    case "HDEL" -> IntStream.range(2, command.size()).forEach(i -> fields.remove(command.text(i)));
+                    default ->
+                        lines.add(IntStream.range(0, command.size())
+                                .mapToObj(command::text)
+                                .collect(Collectors.joining(" ")));
+                }
+            }
+        }
+        return lines;
+    }
+
+    @Test
+    void afterACrashEachSlotGetsOnlyWhatItLacks() {
+        accept(OLD, 10, "INCR {x}a");
+        assertThat(commit()).containsExactly("INCR {x}a");
+        accept(OLD, 20, "INCR {y}b");
+        replay = resumed();
+        accept(OLD, 10, "INCR {x}a");
+        accept(OLD, 20, "INCR {y}b");
+        assertThat(commit()).containsExactly("INCR {y}b");
+    }
+
+    @Test
+    void theMasterOfTheTargetThatHasTheLeastDecidesWhereToResume() {
+        SlotSet rest = SlotSet.ALL.minus(SLOT);
+        replay.checkpoint(OLD, new Position(70, 3), SLOT);
+        replay.checkpoint(OLD, new Position(90, 0), rest);
+        commit();
+        assertThat(resumed().resumeAt(OLD, SlotSet.ALL, List.of(SLOT, rest))).isEqualTo(new Position(70, 3));
+        stored.remove(A.slot());
+        assertThat(resumed().resumeAt(OLD, SlotSet.ALL, List.of(SLOT, rest))).isEqualTo(Position.START);
+    }
+
+    @Test
+    void commandsAcrossSlotsAreSplitOrTheirKeysAreCopied() {
+        accept(OLD, 10, "MSET {x}a 1 {y}b 2 {x}c 3");
+        assertThat(commit()).containsExactlyInAnyOrder("SET {x}a 1", "SET {x}c 3", "SET {y}b 2");
+        accept(OLD, 20, "RENAME {x}a {y}b");
+        accept(OLD, 30, "DELEX {x}c");
+        assertThat(commit()).isEmpty();
+        assertThat(resumed().nextStale(9)).extracting(Key::name).containsExactlyInAnyOrder("{x}a", "{y}b", "{x}c");
+    }
+
+    @Test
+    void aCopiedKeyIgnoresTheCommandsThatItsValueIncludes() {
+        replay.distrust(A);
+        replay.copied(A, List.of(Command.of("SET", A, 2)), OLD, 20);
+        accept(OLD, 20, "INCR {x}a");
+        assertThat(commit()).containsExactly("SET {x}a 2");
+        assertThat(resumed().staleKeys()).as("until the stream has passed it").isOne();
+        accept(OLD, 30, "INCR {x}a");
+        replay.passed(OLD, 30);
+        assertThat(commit()).containsExactly("INCR {x}a");
+        assertThat(resumed().staleKeys()).isZero();
+    }
+
+    @Test
+    void aValueFromAMasterThatThenFailedIsReadAgain() {
+        replay.distrust(A);
+        replay.copied(A, List.of(Command.of("SET", A, 2)), OLD, 20);
+        replay.interrupted(OLD);
+        assertThat(replay.nextStale(9)).containsExactly(A);
+    }
+
+    @Test
+    void theOldOwnerOfAMovingSlotDeletesNothing() {
+        accept(NEW, 5, "INCR {x}a");
+        assertThat(replay.unsettled()).isEqualTo(SLOT);
+        replay.copied(A, List.of(), Replay.NO_STREAM, 0);
+        replay.settle(OLD, SlotSet.ALL);
+        accept(OLD, 10, "DEL {x}a");
+        assertThat(commit()).isEmpty();
+        assertThat(replay.nextStale(9)).containsExactly(A);
+    }
+
+    @Test
+    void theNewOwnerIsReplayedOnceTheSlotHasSettled() {
+        accept(NEW, 5, "INCR {x}b");
+        replay.settle(NEW, SLOT);
+        accept(NEW, 9, "INCR {x}a");
+        assertThat(commit()).containsExactly("INCR {x}a");
+    }
+
+    @Test
+    void everySlotHasItsPositionKey() {
+        assertThat(IntStream.range(0, HashSlot.COUNT))
+                .allMatch(slot -> PositionKeys.of(slot).slot() == slot);
+    }
+}
