@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -88,11 +88,11 @@ final class OwnSimulations implements Simulations {
             Scenario scenario,
             Optional<Origin> origin,
             double speed,
-            BiConsumer<Deployment, Runnable> ready) {
+            RunningLabs.Arrival ready) {
         Scenario watched = scenario.withWrites(Math.min(MOST_WATCHED_WRITES, scenario.writesPerSecond()));
         VirtualLab.Options options = new VirtualLab.Options(name.apply(running.texts()), watched, origin);
         SimulatedSession session = origin.map(turn -> sessions.get(turn.from()))
-                .map(from -> from.turnOff(options, OperationService::onLab, speed))
+                .map(from -> from.turnOff(options, OperationService::onLab, speed, ready::reached))
                 .orElseGet(() -> SimulatedSession.start(options, OperationService::onLab));
         try {
             VirtualLab lab = session.lab().toCompletableFuture().join();
@@ -112,6 +112,8 @@ final class OwnSimulations implements Simulations {
         Thread.ofVirtual().name("simulation-starter").start(() -> {
             try {
                 task.run();
+            } catch (CancellationException byTheUser) {
+                // the notice went away with the click
             } catch (RuntimeException failure) {
                 running.tell(running.texts().get("simulation.notStarted", Failures.message(failure)));
             }
@@ -160,7 +162,7 @@ final class OwnSimulations implements Simulations {
     public void fork(Deployment simulation, long atMicros) {
         long since = atMicros - VirtualClock.START_MICROS;
         Function<Messages, String> name = name(since, texts -> texts.get("fork.free"));
-        BiConsumer<Deployment, Runnable> ready = running.prepare(simulation, name.apply(running.texts()));
+        RunningLabs.Arrival ready = running.prepare(simulation, name.apply(running.texts()));
         inBackground(() -> start(
                 name,
                 scenarioOf(simulation).fork(since, List.of(), false),

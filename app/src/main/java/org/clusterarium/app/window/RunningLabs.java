@@ -3,8 +3,7 @@ package org.clusterarium.app.window;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.Notice;
@@ -13,6 +12,8 @@ import org.clusterarium.views.words.Messages;
 
 /** Labs and simulations that were started from the window: each is shown when it is there, and ends when it is told to, or with the window. */
 final class RunningLabs implements AutoCloseable {
+    private static final int PERCENT_STEP = 5;
+
     private final WindowViewModel window;
     private final Map<Deployment, Runnable> running = new LinkedHashMap<>();
     private boolean closed;
@@ -32,43 +33,88 @@ final class RunningLabs implements AutoCloseable {
      * @param from what the user looks at; once that is something else, the future is only offered
      * @return takes it when it is there, with what ends it
      */
-    BiConsumer<Deployment, Runnable> prepare(Deployment from, String name) {
-        return prepare(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
+    Arrival prepare(Deployment from, String name) {
+        return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
     /** The same for a new simulation, which is shown in any case. */
-    BiConsumer<Deployment, Runnable> prepare(String name) {
-        return prepare(name, () -> true);
+    Arrival prepare(String name) {
+        return new Preparation(name, () -> true);
     }
 
-    private BiConsumer<Deployment, Runnable> prepare(String name, BooleanSupplier isAwaited) {
-        AtomicBoolean isCancelled = new AtomicBoolean();
-        Notice news = news("fork.preparing", name, "fork.cancel", () -> isCancelled.set(true));
-        window.onWindowThread(() -> window.tell(news));
-        return (lab, end) -> {
-            if (isCancelled.get()) {
+    /** Takes a simulation that is on its way. */
+    interface Arrival {
+        /** @param end ends it */
+        void accept(Deployment lab, Runnable end);
+
+        /**
+         * Is told how much of the common past has been simulated again, from 0 to 100.
+         *
+         * @throws CancellationException if the user no longer wants it
+         */
+        default void reached(int percent) {}
+    }
+
+    private final class Preparation implements Arrival {
+        private final String name;
+        private final BooleanSupplier isAwaited;
+        private final Notice.Step cancel;
+        private volatile boolean isCancelled;
+        private int told;
+
+        Preparation(String name, BooleanSupplier isAwaited) {
+            this.name = name;
+            this.isAwaited = isAwaited;
+            cancel = new Notice.Step(texts().get("fork.cancel"), () -> isCancelled = true);
+            Notice first = notice("fork.preparing", 0);
+            window.onWindowThread(() -> window.tell(first));
+        }
+
+        private Notice notice(String key, int percent) {
+            return new Notice(Notice.Severity.INFO, texts().get(key, name, percent), Optional.of(cancel));
+        }
+
+        /** The user may have closed the notice, or a newer one has its place. */
+        private boolean isShown() {
+            return window.notice().get().flatMap(Notice::step).equals(Optional.of(cancel));
+        }
+
+        @Override
+        public void reached(int percent) {
+            if (isCancelled) {
+                throw new CancellationException();
+            }
+            if (percent >= told + PERCENT_STEP) {
+                told = percent;
+                window.onWindowThread(() -> {
+                    if (isShown()) {
+                        window.tell(notice("fork.progress", percent));
+                    }
+                });
+            }
+        }
+
+        @Override
+        public void accept(Deployment lab, Runnable end) {
+            if (isCancelled) {
                 end.run();
             } else {
-                add(lab, end, () -> offer(isAwaited, lab, news));
+                add(lab, end, () -> offer(lab));
             }
-        };
-    }
-
-    private void offer(BooleanSupplier isAwaited, Deployment lab, Notice preparing) {
-        if (window.notice().get().equals(Optional.of(preparing))) {
-            window.dismissNotice();
         }
-        if (isAwaited.getAsBoolean()) {
-            window.watch(lab);
-        } else {
-            window.deployments().add(lab);
-            window.tell(news("fork.ready", lab.name(), "fork.open", () -> window.watch(lab)));
-        }
-    }
 
-    private Notice news(String key, String name, String step, Runnable run) {
-        return new Notice(
-                Notice.Severity.INFO, texts().get(key, name), Optional.of(new Notice.Step(texts().get(step), run)));
+        private void offer(Deployment lab) {
+            if (isShown()) {
+                window.dismissNotice();
+            }
+            if (isAwaited.getAsBoolean()) {
+                window.watch(lab);
+            } else {
+                window.deployments().add(lab);
+                Notice.Step open = new Notice.Step(texts().get("fork.open"), () -> window.watch(lab));
+                window.tell(new Notice(Notice.Severity.INFO, texts().get("fork.ready", lab.name()), Optional.of(open)));
+            }
+        }
     }
 
     void show(Deployment lab, Runnable end) {

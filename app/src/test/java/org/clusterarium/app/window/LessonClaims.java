@@ -255,6 +255,6 @@ abstract class LessonClaims {
 
         assertThat(printed.get(1)).startsWith("OK 3 usable Sentinels");
         assertThat(printed.get(3)).isNotEqualTo(printed.get(0));
-        assertThat(printed.getLast()).contains("role:slave");
+        assertThat(printed.getLast()).startsWith("1) \"slave\"");
     }
 }

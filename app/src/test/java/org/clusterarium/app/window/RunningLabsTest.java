@@ -1,10 +1,11 @@
 package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.concurrent.CancellationException;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.watch.Deployment;
@@ -22,7 +23,7 @@ class RunningLabsTest {
     private final Deployment original = named("original");
     private final Deployment future = named("future");
     private final List<Deployment> ended = new ArrayList<>();
-    private BiConsumer<Deployment, Runnable> ready;
+    private RunningLabs.Arrival ready;
 
     private static Deployment named(String name) {
         return new RecordedDeployment(
@@ -51,6 +52,17 @@ class RunningLabsTest {
         assertThat(window.deployments()).containsExactly(original);
         assertThat(window.notice().get()).isEmpty();
         assertThat(running.canEnd(future)).isFalse();
+    }
+
+    @Test
+    void itTellsItsProgressAndStopsTheWorkWhenItIsCancelled() {
+        ready.reached(40);
+        assertThat(window.notice().get().orElseThrow().text()).isEqualTo("Preparing another future: 40%");
+
+        press("Cancel");
+
+        assertThatThrownBy(() -> ready.reached(41)).isInstanceOf(CancellationException.class);
+        assertThat(window.notice().get()).isEmpty();
     }
 
     @Test

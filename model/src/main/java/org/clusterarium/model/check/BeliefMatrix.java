@@ -64,7 +64,13 @@ public final class BeliefMatrix {
     /** Whether all who answered believe the same about all nodes; also if none answered. */
     public static boolean isAgreed(Map<NodeId, ClusterTopology> views) {
         @Nullable List<ClusterNode> first = null;
+        @Nullable ClusterTopology before = null;
         for (ClusterTopology view : views.values()) {
+            // equal views are usually one object
+            if (view == before) {
+                continue;
+            }
+            before = view;
             List<ClusterNode> members =
                     view.nodes().stream().filter(ClusterNode::isMember).toList();
             if (first == null) {

@@ -1,6 +1,8 @@
 package org.clusterarium.model.check;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -13,7 +15,7 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * Masters that answer and each call themselves the owner of the same slots.
  *
- * @param slots that another one claims as well, by owner; empty if there are no rivals
+ * @param slots that another one claims as well, by owner, from the lowest config epoch to the highest; empty if there are no rivals
  */
 public record RivalOwners(Map<NodeId, SlotSet> slots) {
     public RivalOwners {
@@ -36,9 +38,32 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
             claims.put(view.getKey(), own);
         }
         SlotSet all = disputed;
-        claims.replaceAll((node, own) -> own.and(all));
-        claims.values().removeIf(SlotSet::isEmpty);
-        return new RivalOwners(claims);
+        Map<NodeId, SlotSet> rivals = new LinkedHashMap<>();
+        claims.keySet().stream()
+                .filter(node ->
+                        !claims.getOrDefault(node, SlotSet.EMPTY).and(all).isEmpty())
+                .sorted(Comparator.comparingLong(node -> ownEpoch(snapshot, node)))
+                .forEach(node -> rivals.put(
+                        node, claims.getOrDefault(node, SlotSet.EMPTY).and(all)));
+        return new RivalOwners(rivals);
+    }
+
+    private static long ownEpoch(DeploymentSnapshot snapshot, NodeId master) {
+        return snapshot.views()
+                .getOrDefault(master, snapshot.topology())
+                .node(master)
+                .map(ClusterNode::configEpoch)
+                .orElse(0L);
+    }
+
+    /** Whether a master with a higher config epoch claims slots of this node, so that it will lose them. */
+    public boolean isOutdated(NodeId node) {
+        SlotSet own = slots.getOrDefault(node, SlotSet.EMPTY);
+        List<NodeId> byEpoch = List.copyOf(slots.keySet());
+        return byEpoch.stream()
+                .skip(byEpoch.indexOf(node) + 1L)
+                .anyMatch(newer ->
+                        !slots.getOrDefault(newer, SlotSet.EMPTY).and(own).isEmpty());
     }
 
     /** While a slot moves, both ends claim it for a moment. */

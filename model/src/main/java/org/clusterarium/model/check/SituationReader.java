@@ -1,6 +1,5 @@
 package org.clusterarium.model.check;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,20 +67,10 @@ final class SituationReader {
     }
 
     private Situation split(RivalOwners rivals) {
-        List<NodeId> byEpoch = rivals.slots().keySet().stream()
-                .sorted(Comparator.comparingLong(this::ownEpoch))
-                .toList();
+        List<NodeId> byEpoch = List.copyOf(rivals.slots().keySet());
         NodeId older = byEpoch.getFirst();
         boolean isCutOff = topology.node(older).filter(shown::isCutOff).isPresent();
         return new Situation.Split(older, byEpoch.getLast(), rivals.disputed(), !isCutOff);
-    }
-
-    private long ownEpoch(NodeId master) {
-        return shown.views()
-                .getOrDefault(master, topology)
-                .node(master)
-                .map(ClusterNode::configEpoch)
-                .orElse(0L);
     }
 
     /** A failover that is under way is told before what cannot be repaired. */

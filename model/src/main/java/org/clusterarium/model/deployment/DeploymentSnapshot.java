@@ -93,7 +93,7 @@ public record DeploymentSnapshot(
         return new DeploymentSnapshot(timeMicros, other, hosts, nodes, health, probe, views, links, sentinels);
     }
 
-    /** The same with what Sentinels say. Hosts on which nothing but a Sentinel runs are added. */
+    /** The same with what Sentinels say. Hosts on which nothing but a Sentinel runs are added, and a host lives while its Sentinel answers. */
     public DeploymentSnapshot with(SentinelReports reports) {
         List<HostStatus> all = new ArrayList<>(hosts);
         for (SentinelReport one : reports.all()) {
@@ -101,6 +101,11 @@ public record DeploymentSnapshot(
             if (all.stream().noneMatch(host -> host.host().address().equals(address))) {
                 all.add(new HostStatus(new Host(address, address), ProcessState.UNKNOWN, timeMicros, List.of()));
             }
+            all.replaceAll(host -> one.answers()
+                            && host.state() == ProcessState.KILLED
+                            && host.host().address().equals(address)
+                    ? new HostStatus(host.host(), ProcessState.RUNNING, host.sinceMicros(), host.nodes())
+                    : host);
         }
         return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);
     }

@@ -2,6 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 import java.util.OptionalLong;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.SlotRange;
 
 /**
@@ -11,12 +12,24 @@ import org.clusterarium.model.topology.SlotRange;
  * @param refused writes that failed or timed out
  * @param lost acknowledged writes found missing after healing; empty until it was checked
  * @param outages per run of slots with the same fate, in the order in which they began
+ * @param targets where the writes of the last second went, in order of address; files do not keep them
  */
-public record ProbeReport(long acknowledged, long refused, OptionalLong lost, List<Outage> outages) {
+public record ProbeReport(
+        long acknowledged,
+        long refused,
+        OptionalLong lost,
+        List<Outage> outages,
+        @RecordCodec.Unsaved List<Target> targets) {
     public static final ProbeReport NONE = new ProbeReport(0, 0, OptionalLong.empty(), List.of());
 
     public ProbeReport {
         outages = List.copyOf(outages);
+        targets = List.copyOf(targets);
+    }
+
+    /** Without the servers that the writes went to. */
+    public ProbeReport(long acknowledged, long refused, OptionalLong lost, List<Outage> outages) {
+        this(acknowledged, refused, lost, outages, List.of());
     }
 
     /**
@@ -45,4 +58,12 @@ public record ProbeReport(long acknowledged, long refused, OptionalLong lost, Li
      * @param toMicros the first acknowledged write after it; empty while it lasts
      */
     public record Outage(SlotRange slots, long fromMicros, OptionalLong toMicros) {}
+
+    /**
+     * A server that the probe writes to.
+     *
+     * @param address {@code host:port}
+     * @param acknowledges false if the writes fail there
+     */
+    public record Target(String address, boolean acknowledges) {}
 }

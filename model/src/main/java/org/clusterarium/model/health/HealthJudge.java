@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -83,7 +84,22 @@ public final class HealthJudge {
      */
     public Diagnosis diagnose(
             DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<Finding, Long> slow) {
+        return checks(shown, deployment, isPresent).get().diagnose(slow);
+    }
+
+    /** A moment that was checked. */
+    public interface Checked {
+        /** The rest of {@link HealthJudge#diagnose}, on the judge's thread. */
+        Diagnosis diagnose(Map<Finding, Long> slow);
+    }
+
+    /** The part of {@link #diagnose} that takes long in a large cluster. Any thread may get it. */
+    public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
         Optional<Look> last = look.filter(one -> isPresent);
+        return () -> check(shown, deployment, isPresent, last);
+    }
+
+    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Look> last) {
         Optional<Look> valid = last.filter(one -> Examination.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> closer =
@@ -113,19 +129,21 @@ public final class HealthJudge {
         if (deployment.present().remote().isPresent()) {
             observation.ifPresent(known -> findings.addAll(Prudence.check(known)));
         }
-        Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
-        findings.addAll(slow.keySet());
-        past.putAll(slow);
-        return new Diagnosis(
-                valid.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
-                observation,
-                findings,
-                past,
-                valid.flatMap(one -> one.found().repair()),
-                valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
-                !now.sentinels().isEmpty(),
-                Set.of(),
-                !isOnePicture);
+        return slow -> {
+            Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
+            findings.addAll(slow.keySet());
+            past.putAll(slow);
+            return new Diagnosis(
+                    valid.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
+                    observation,
+                    findings,
+                    past,
+                    valid.flatMap(one -> one.found().repair()),
+                    valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
+                    !now.sentinels().isEmpty(),
+                    Set.of(),
+                    !isOnePicture);
+        };
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */

@@ -15,9 +15,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OwnCommands;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterInfoParser;
-import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownNodeLines;
 import org.clusterarium.model.parse.MalformedReplyException;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
@@ -40,6 +40,7 @@ public final class NodeReader {
     private final ClusterGateway gateway;
     private final LongSupplier nowMicros;
     private final Context context;
+    private final KnownNodeLines lines = new KnownNodeLines();
     /** What each node had done for this program when it told its figures last. */
     private final Map<NodeAddress, OwnCommands> own = new ConcurrentHashMap<>();
 
@@ -123,7 +124,7 @@ public final class NodeReader {
         }
         InfoReply figures = InfoParser.parse(info.text().orElse(""));
         if (nodes instanceof NodeReply.Text text) {
-            ClusterTopology view = ClusterNodesParser.parse(text.utf8());
+            ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));
         }
         if (nodes instanceof NodeReply.Failure failure && failure.message().contains(CLUSTER_DISABLED)) {

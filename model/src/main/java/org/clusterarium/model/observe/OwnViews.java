@@ -3,10 +3,12 @@ package org.clusterarium.model.observe;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class OwnViews {
     private final Map<NodeId, Said> said = new HashMap<>();
     private final Map<ClusterNode, ClusterNode> known = new HashMap<>();
+    /** The view of the node before: the next one usually sees the same. */
+    private ClusterTopology latest = ClusterTopology.EMPTY;
 
     /**
      * What one node said.
@@ -58,11 +62,24 @@ public final class OwnViews {
             return old.view();
         }
         List<ClusterNode> nodes = words.nodes().stream()
-                .map(node -> SnapshotAssembler.describedBy(node.withoutTimes(), node.openSlots()))
+                .map(ClusterNode::withoutTimes)
+                .map(node -> node.has(NodeFlag.MYSELF) ? SnapshotAssembler.describedBy(node, node.openSlots()) : node)
                 .map(node -> known.computeIfAbsent(node, itself -> itself))
                 .toList();
-        ClusterTopology view = old != null && old.view().nodes().equals(nodes) ? old.view() : words.with(nodes);
-        said.put(observer, new Said(words, view));
-        return view;
+        if (old != null && has(old.view(), nodes)) {
+            latest = old.view();
+        } else if (latest.shape() != words.shape() || !has(latest, nodes)) {
+            latest = words.with(nodes);
+        }
+        said.put(observer, new Said(words, latest));
+        return latest;
+    }
+
+    private static boolean has(ClusterTopology view, List<ClusterNode> nodes) {
+        boolean isSame = view.nodes().size() == nodes.size();
+        for (int i = 0; isSame && i < nodes.size(); i++) {
+            isSame = Objects.equals(view.nodes().get(i), nodes.get(i));
+        }
+        return isSame;
     }
 }

@@ -28,6 +28,15 @@ public final class ClusterNodesParser {
 
     /** @throws MalformedReplyException naming line and reason */
     public static ClusterTopology parse(String reply) {
+        return parse(reply, ClusterNodesParser::parseLine);
+    }
+
+    /** As {@link #parseLine}. */
+    interface Lines {
+        ClusterNode parse(String what, int number, String line);
+    }
+
+    static ClusterTopology parse(String reply, Lines lines) {
         List<ClusterNode> nodes = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>();
         int number = 0;
@@ -35,7 +44,7 @@ public final class ClusterNodesParser {
             number++;
             String text = line.strip();
             if (!text.isEmpty()) {
-                ClusterNode node = parseLine(WHAT, number, text);
+                ClusterNode node = lines.parse(WHAT, number, text);
                 if (!seen.add(node.id())) {
                     throw new MalformedReplyException(WHAT, number, "node " + node.id() + " appears twice");
                 }

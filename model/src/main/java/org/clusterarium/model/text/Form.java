@@ -25,6 +25,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** How values of a type are written: as words in the line of their owner; the records of a list get lines of their own, which follow it. */
 abstract class Form {
+    static final Form UNSAVED = new Word<List<?>>((out, list) -> {}, in -> List.of());
+
     private static final Form TEXT = new Word<>(LineWriter::text, LineReader::text);
     private static final Form EXACT_TEXT = new Word<>(LineWriter::text, LineReader::exactText);
     private static final Form SOME_SLOTS = new Word<>(LineWriter::slots, LineReader::someSlots);

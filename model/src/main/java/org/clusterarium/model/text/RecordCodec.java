@@ -26,6 +26,11 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Added {}
 
+    /** Marks a {@code List} that files do not have: it is read as an empty one. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Unsaved {}
+
     public RecordCodec(Class<T> type) {
         this.type = type;
         form = type.isSealed() ? new KindForm(type) : new RecordForm(type, false);

@@ -24,8 +24,12 @@ final class RecordForm extends Form {
         forms = new Form[components.length];
         boolean anyLines = false;
         for (int i = 0; i < forms.length; i++) {
-            forms[i] = Form.of(
-                    components[i].getGenericType(), this, components[i].isAnnotationPresent(RecordCodec.Exact.class));
+            forms[i] = components[i].isAnnotationPresent(RecordCodec.Unsaved.class)
+                    ? UNSAVED
+                    : Form.of(
+                            components[i].getGenericType(),
+                            this,
+                            components[i].isAnnotationPresent(RecordCodec.Exact.class));
             anyLines |= forms[i].hasLines();
         }
         hasLines = anyLines;

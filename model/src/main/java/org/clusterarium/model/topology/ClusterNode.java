@@ -77,10 +77,25 @@ public record ClusterNode(
 
     /** The same node without the times of its ping and pong, which differ in every reply. */
     public ClusterNode withoutTimes() {
-        return pingSentMillis == 0 && pongReceivedMillis == 0
+        return withTimes(0, 0);
+    }
+
+    /** The same node with other Unix times of its ping and pong, in milliseconds. */
+    public ClusterNode withTimes(long ping, long pong) {
+        return pingSentMillis == ping && pongReceivedMillis == pong
                 ? this
                 : new ClusterNode(
-                        id, address, hostname, flags, masterId, 0, 0, configEpoch, linkConnected, slots, openSlots);
+                        id,
+                        address,
+                        hostname,
+                        flags,
+                        masterId,
+                        ping,
+                        pong,
+                        configEpoch,
+                        linkConnected,
+                        slots,
+                        openSlots);
     }
 
     /** The same node as a replica of the master, without slots. */

@@ -47,7 +47,9 @@ public final class ShardNumbering {
         TreeSet<Integer> taken = new TreeSet<>(next.values());
         for (ClusterNode owner : owners) {
             if (!next.containsKey(owner.id())) {
-                int number = lowestFree(taken);
+                // outside a cluster, the old master and its successor are both masters for a while
+                boolean isRival = !topology.has(Capability.SLOTS) && of(owner.id()) != NONE;
+                int number = isRival ? of(owner.id()) : lowestFree(taken);
                 taken.add(number);
                 next.put(owner.id(), number);
             }

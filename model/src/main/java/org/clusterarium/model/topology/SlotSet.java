@@ -17,6 +17,8 @@ public final class SlotSet {
     private @Nullable List<SlotRange> ranges;
     /** Computed when first asked for; 0 until then. */
     private int hash;
+    /** The same. */
+    private int size;
 
     private SlotSet(BitSet bits) {
         this.bits = bits;
@@ -53,7 +55,10 @@ public final class SlotSet {
     }
 
     public int size() {
-        return bits.cardinality();
+        if (size == 0) {
+            size = bits.cardinality();
+        }
+        return size;
     }
 
     public boolean isEmpty() {

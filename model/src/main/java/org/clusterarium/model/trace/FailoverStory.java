@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.clusterarium.model.deployment.ProcessState;
 
 /**
  * What happened since a fault, each thing told once: a pure function of a timeline and a moment.
@@ -65,6 +66,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             TraceEvent event = events.get(i);
             boolean isSign = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
+                    || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
                     || event instanceof TraceEvent.Promoted;
             boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected();
             if (isSure && event.timeMicros() < first.orElseThrow() - ONE_TROUBLE_MICROS) {

@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -84,8 +85,15 @@ final class TimeRing<T> {
     /** Replaces one element equal to {@code old} by another of the same time. */
     boolean replace(T old, T replacement) {
         long moment = time.applyAsLong(old);
-        for (int i = firstAtOrAfter(moment); i < size && time.applyAsLong(get(i)) == moment; i++) {
-            if (get(i).equals(old)) {
+        int first = firstAtOrAfter(moment);
+        // a broadcast has hundreds of messages of one moment, and to compare their contents takes long
+        return replace(first, moment, one -> one == old, replacement)
+                || replace(first, moment, old::equals, replacement);
+    }
+
+    private boolean replace(int first, long moment, Predicate<T> isOld, T replacement) {
+        for (int i = first; i < size && time.applyAsLong(get(i)) == moment; i++) {
+            if (isOld.test(get(i))) {
                 put(i, replacement);
                 return true;
             }

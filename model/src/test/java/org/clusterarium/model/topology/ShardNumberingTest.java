@@ -89,6 +89,15 @@ class ShardNumberingTest {
         assertThat(numbering.of(M2)).isEqualTo(3);
     }
 
+    @Test
+    void outsideAClusterTheOldMasterAndItsSuccessorHaveOneNumber() {
+        ClusterTopology before =
+                new ClusterTopology(Shape.REPLICATION, List.of(master(M1, SlotSet.EMPTY), replica(R1, M1)));
+        ClusterTopology both = before.with(List.of(master(M1, SlotSet.EMPTY), master(R1, SlotSet.EMPTY)));
+        ShardNumbering numbering = ShardNumbering.EMPTY.next(before).next(both);
+        assertThat(List.of(numbering.of(M1), numbering.of(R1))).containsOnly(0);
+    }
+
     private static List<Integer> numbers(ShardNumbering numbering) {
         return Stream.of(M1, M2, M3, R1, R2, R3).map(numbering::of).toList();
     }

@@ -44,6 +44,7 @@ public final class VirtualLab implements Deployment, Lab {
     private final RecordedTimeline timeline;
     private final VirtualWatch watch;
     private final VirtualGateway onlooker;
+    private boolean isAhead;
     private volatile Supplier<String> name;
     private volatile long nowMicros;
     private volatile Optional<Operations> operations = Optional.empty();
@@ -100,27 +101,38 @@ public final class VirtualLab implements Deployment, Lab {
         VirtualRun run = VirtualRun.of(options.scenario());
         if (options.origin().isPresent()) {
             run.form();
-            return turnOff(options, clock, run);
+            VirtualLab future = ahead(options, clock, run);
+            future.catchUp();
+            return future;
         }
         VirtualLab lab = new VirtualLab(options, clock, run);
-        run.form(lab.watch::start);
+        run.form(lab.watch::start, lab.watch.readyMicros());
         lab.nowMicros = lab.simulation.nowMicros();
         return lab;
     }
 
     /**
-     * The same for another future, from a run that has some of the past behind it.
+     * Another future, from a run that has some of the past behind it. It can be shown at once, because the last picture of the common past is its first one.
+     * The clock must give no turn before {@link #catchUp}.
      *
      * @param run of the same scenario, not older than the past that both have in common; belongs to the lab from now on
      */
-    public static VirtualLab turnOff(Options options, LabClock clock, VirtualRun run) {
+    public static VirtualLab ahead(Options options, LabClock clock, VirtualRun run) {
         VirtualLab lab = new VirtualLab(options, clock, run);
-        // what was common to both needs no second look: its last picture is the first one of the new future
-        long until = options.origin().orElseThrow().atMicros();
-        run.runFor(Math.max(0, until - lab.simulation.nowMicros()));
-        lab.watch.start();
-        lab.nowMicros = lab.simulation.nowMicros();
+        lab.nowMicros = options.origin().orElseThrow().atMicros();
+        lab.watch.recall(lab.nowMicros);
+        lab.isAhead = true;
         return lab;
+    }
+
+    /** Simulates the rest of the common past of a lab that is {@link #ahead}; does nothing for others. */
+    public void catchUp() {
+        if (isAhead) {
+            isAhead = false;
+            run.runFor(Math.max(0, nowMicros - simulation.nowMicros()));
+            watch.start();
+            nowMicros = simulation.nowMicros();
+        }
     }
 
     /** A name that can change, as with the language of the window. */

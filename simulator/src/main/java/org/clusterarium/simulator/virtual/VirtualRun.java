@@ -122,17 +122,21 @@ public final class VirtualRun {
      * @throws IllegalStateException if they did not find each other
      */
     public void form() {
-        form(() -> {});
+        form(() -> {}, SECOND);
     }
 
-    /** The same with an observer that starts when the nodes have found each other. */
-    void form(Runnable watch) {
+    /**
+     * The same with an observer that starts when the nodes have found each other.
+     *
+     * @param writtenMicros returns when the client has written for so long
+     */
+    void form(Runnable watch, long writtenMicros) {
         if (!setup.form(simulation, FORM_LIMIT)) {
             throw new IllegalStateException("The nodes did not find each other with seed " + scenario.seed());
         }
         watch.run();
         probe.start(Math.max(1, SECOND / scenario.writesPerSecond()));
-        runFor(SECOND);
+        runFor(writtenMicros);
     }
 
     public Simulation simulation() {

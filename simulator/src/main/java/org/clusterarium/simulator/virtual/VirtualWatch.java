@@ -14,6 +14,7 @@ import org.clusterarium.model.observe.MemberFilter;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.OwnViews;
 import org.clusterarium.model.observe.ReplicationLens;
 import org.clusterarium.model.observe.SentinelReader;
 import org.clusterarium.model.observe.SnapshotAssembler;
@@ -46,6 +47,7 @@ final class VirtualWatch {
     private final NodeReader reader;
     private final ReplicationLens replication;
     private final Map<NodeAddress, NodeObservation> observed = new LinkedHashMap<>();
+    private OwnViews views = new OwnViews(Map.of());
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
 
@@ -70,9 +72,20 @@ final class VirtualWatch {
         simulation.observe(sentinels);
         run.setOnFault(fault -> timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault)));
         run.setOnChange(this::ask);
-        latest = timeline.snapshotAt(simulation.nowMicros());
-        nodes = describeAll();
+        recall(simulation.nowMicros());
         poll();
+    }
+
+    /** Takes the newest snapshot from what the timeline has of that moment. */
+    void recall(long micros) {
+        latest = timeline.snapshotAt(micros);
+        views = new OwnViews(latest.views());
+        nodes = describeAll();
+    }
+
+    /** How long after the start a new lab is shown. A second of many nodes takes so long that they are shown with the first poll. */
+    long readyMicros() {
+        return simulation.nodes().size() > MANY_NODES ? POLL_TAKES : POLL_MANY_EVERY;
     }
 
     /** The newest snapshot. */
@@ -116,8 +129,8 @@ final class VirtualWatch {
         SentinelReports told = sentinels.reports();
         List<NodeObservation> answers =
                 MonitoredGroups.of(replication.look(MemberFilter.withoutRemoved(observations())), told);
-        DeploymentSnapshot next =
-                MonitoredGroups.withSentinels(SnapshotAssembler.assemble(latest, answers, surroundings(), now), told);
+        DeploymentSnapshot next = MonitoredGroups.withSentinels(
+                SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
         ChangeWitness.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -29,12 +30,17 @@ public final class ProbeLedger {
     /** Oldest ended outages are forgotten beyond this. */
     private static final int MAX_OUTAGES = 1_000;
 
+    /** A node that has acknowledged nothing for so long, while others have, gets no writes any more. */
+    private static final long TARGET_MICROS = 1_200_000;
+
     private static final class OpenOutage {
+        final String node;
         final SlotSet slots;
         final long fromMicros;
         OptionalLong toMicros = OptionalLong.empty();
 
-        OpenOutage(SlotSet slots, long fromMicros) {
+        OpenOutage(String node, SlotSet slots, long fromMicros) {
+            this.node = node;
             this.slots = slots;
             this.fromMicros = fromMicros;
         }
@@ -93,7 +99,7 @@ public final class ProbeLedger {
         outSlots().forEach(affected::clear);
         // a late write to the dead master must not count the outage again that its successor has ended
         long from = Math.max(endedMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
-        OpenOutage outage = new OpenOutage(SlotSet.ofBits(affected), from);
+        OpenOutage outage = new OpenOutage(node, SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> open[out] = outage);
         outages.add(outage);
         outagesBegun++;
@@ -152,7 +158,24 @@ public final class ProbeLedger {
                     .ranges()
                     .forEach(range -> runs.add(new ProbeReport.Outage(range, outage.fromMicros, outage.toMicros)));
         }
-        return new ProbeReport(acknowledged, refused, checked ? OptionalLong.of(lost) : OptionalLong.empty(), runs);
+        return new ProbeReport(
+                acknowledged, refused, checked ? OptionalLong.of(lost) : OptionalLong.empty(), runs, targets());
+    }
+
+    private List<ProbeReport.Target> targets() {
+        long newest = lastAckMicros.values().stream().reduce(0L, Math::max);
+        Map<String, Boolean> acknowledges = new TreeMap<>();
+        lastAckMicros.forEach((node, last) -> {
+            if (newest - last < TARGET_MICROS) {
+                acknowledges.put(node, true);
+            }
+        });
+        outages.stream()
+                .filter(outage -> outage.toMicros.isEmpty())
+                .forEach(outage -> acknowledges.put(outage.node, false));
+        return acknowledges.entrySet().stream()
+                .map(node -> new ProbeReport.Target(node.getKey(), node.getValue()))
+                .toList();
     }
 
     /** Whether some slots take no writes at present. */

@@ -65,7 +65,7 @@ class ScenarioRunTest {
         watched.simulation().observe(seen);
         VirtualGateway onlooker = VirtualGateway.onlooker(watched.simulation(), LabClock.STANDING, 99);
         VirtualWatch watch = new VirtualWatch(watched, onlooker, new org.clusterarium.model.trace.RecordedTimeline());
-        watched.form(watch::start);
+        watched.form(watch::start, watch.readyMicros());
         for (int i = 0; i < 16; i++) {
             watch.latest()
                     .topology()
@@ -170,7 +170,13 @@ class ScenarioRunTest {
                         false);
         VirtualLab.Options options = new VirtualLab.Options("second", other, Optional.of(new Origin(first, fork)));
         assertThat(ready.continueAs(other)).isTrue();
-        VirtualLab quick = VirtualLab.turnOff(options, LabClock.STANDING, ready);
+        VirtualLab quick = VirtualLab.ahead(options, LabClock.STANDING, ready);
+        assertThat(ready.simulation().nowMicros())
+                .as("it is shown before it has caught up")
+                .isLessThan(fork);
+        assertThat(quick.nowMicros()).isEqualTo(fork);
+        assertThat(quick.latest()).isEqualTo(first.latest());
+        quick.catchUp();
         VirtualLab slow = VirtualLab.form(options);
         quick.runFor(10 * SECOND);
         slow.runFor(10 * SECOND);

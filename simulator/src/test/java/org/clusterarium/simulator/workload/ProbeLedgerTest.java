@@ -34,6 +34,18 @@ class ProbeLedgerTest {
     }
 
     @Test
+    void itKnowsWhereTheWritesGoAndWhoTakesThem() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        assertThat(ledger.report().targets()).containsExactly(new ProbeReport.Target(MASTER, true));
+
+        refuse(3, 1_005_000);
+        assertThat(ledger.report().targets()).containsExactly(new ProbeReport.Target(MASTER, false));
+
+        ledger.acknowledged(77, 12, 0, SUCCESSOR, 3_000_000);
+        assertThat(ledger.report().targets()).containsExactly(new ProbeReport.Target(SUCCESSOR, true));
+    }
+
+    @Test
     void aWriteThatStillGoesToTheDeadMasterDoesNotCountItsOutageTwice() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         refuse(3, 5_000);

@@ -48,6 +48,9 @@ class LargeSimulationWindowTest {
 
             assertThat(window.text("moment")).isNotBlank();
             assertThat(place(window, "#moment").getMaxY()).isLessThan(HEIGHT);
+            assertThat(window.text("story").lines().filter(line -> line.contains("votes for")))
+                    .as("one line for the votes of each election")
+                    .hasSizeBetween(1, 6);
             Bounds story = place(window, ".story-scroll");
             assertThat(Math.min(story.getMaxY(), place(window, "#side-column").getMaxY()) - story.getMinY())
                     .as("pixels of the story that are visible")

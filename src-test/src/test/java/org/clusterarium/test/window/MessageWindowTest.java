@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MessageWindowTest {
     /** In pixels; symbols of messages are far smaller. */
     private static final double WORDS_FROM = 250;
+    /** In pixels; the figures of the client are as wide as the words of a message. */
+    private static final double CLIENT_BAR = 45;
 
     @TempDir
     private Path folder;
@@ -67,7 +69,10 @@ class MessageWindowTest {
     }
 
     private static List<Node> written(ConnectedWindow window) {
-        return window.part(TopologyView.class).lookupAll("Canvas").stream()
+        TopologyView picture = window.part(TopologyView.class);
+        double bottom = picture.localToScene(picture.getLayoutBounds()).getMaxY();
+        return picture.lookupAll("Canvas").stream()
+                .filter(canvas -> canvas.localToScene(0, 0).getY() < bottom - CLIENT_BAR)
                 .filter(canvas -> canvas.getParent() instanceof Group)
                 .filter(sprite -> sprite.isVisible() && ((Canvas) sprite).getWidth() > WORDS_FROM)
                 .toList();

@@ -52,6 +52,8 @@ class PresenterRemoteTest {
             });
             Await.until("the lab is there", 60, () -> window.get(lesson::isReady));
             window.key(KeyCode.F11);
+            Await.until(
+                    "the addresses are known", 60, () -> !window.text("lesson").contains(".ip}"));
             for (int page = 0; page < given.pages().size(); page++) {
                 assertThat(window.get(lesson.page()::get)).isEqualTo(page);
                 String name = "remote-" + id + "-" + language.getLanguage() + "-" + page;
@@ -92,6 +94,7 @@ class PresenterRemoteTest {
             assertThat(part).as("screens of " + name).isLessThan(6);
             window.settle();
             window.picture(name + part);
+            assertThat(window.text("lesson")).as("addresses in " + name).doesNotContain(".ip}");
             cut.addAll(window.get(() ->
                     CutTexts.in(window.find("#window").getFirst().getScene().getRoot())));
             if (window.get(() ->

@@ -27,6 +27,11 @@ public final class ChaosViewModel {
     /** Granularity of the stopwatches. */
     private static final long TICK_MICROS = 100_000;
 
+    /** While time runs for more nodes, a report takes longer than a frame, so there are fewer reports. */
+    private static final int MANY_NODES = 100;
+
+    private static final long COARSE_TICK_MICROS = 500_000;
+
     private final MomentViewModel moment;
     private final LabControl lab;
     private final StoryFormatter formatter;
@@ -48,6 +53,7 @@ public final class ChaosViewModel {
                 moment.snapshot().subscribe(this::updateHosts),
                 moment.live().subscribe(value -> updateObstacle()),
                 moment.deployment().subscribe(value -> updateObstacle()),
+                moment.playing().subscribe(value -> updateReport()),
                 moment.timeMicros().subscribe(value -> updateReport()));
     }
 
@@ -138,7 +144,10 @@ public final class ChaosViewModel {
 
     private void updateReport() {
         long now = moment.timeMicros().get();
-        long tick = now / TICK_MICROS;
+        boolean isCoarse =
+                moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
+        long step = isCoarse ? COARSE_TICK_MICROS : TICK_MICROS;
+        long tick = now / step * step;
         if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || tellsTime(now))) {
             reportedTick = tick;
             reportedMicros = now;

@@ -1,10 +1,15 @@
 package org.clusterarium.views.chaos;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -28,6 +33,9 @@ public final class ReportView extends VBox {
     private final VBox story = new VBox();
     private final ScrollPane scroll = new ScrollPane();
     private final VBox outages = new VBox();
+    private final List<Label> stopwatches =
+            Stream.generate(ReportView::stopwatch).limit(OUTAGES_SHOWN).toList();
+    private final Label more = new Label();
     private final VBox card = new VBox();
     private final Label writesLine = new Label();
     private final Label lostLine = new Label();
@@ -55,6 +63,7 @@ public final class ReportView extends VBox {
         VBox.setVgrow(scroll, Priority.ALWAYS);
         story.setId("story");
         outages.getStyleClass().add("outages");
+        more.getStyleClass().addAll("muted", "small");
         card.getStyleClass().add("writes");
         card.setMinHeight(USE_PREF_SIZE);
         writesLine.getStyleClass().add("writes-line");
@@ -89,10 +98,7 @@ public final class ReportView extends VBox {
     }
 
     public void show(ChaosReport report) {
-        if (!report.story().equals(shownStory)) {
-            shownStory = report.story();
-            story.getChildren().setAll(report.story().stream().map(this::line).toList());
-        }
+        showStory(report.story());
         Parts.show(none, report.story().isEmpty());
         Parts.show(card, report.writes().isPresent() || !report.outages().isEmpty());
         Pill.setTone(card, report.isBad() ? Tone.DANGER : report.story().isEmpty() ? Tone.MUTED : Tone.OK);
@@ -101,6 +107,30 @@ public final class ReportView extends VBox {
         causeLine.setText(report.cause());
         Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());
+    }
+
+    /** Lines that are the same stay: a large cluster has hundreds, and to style them all takes many frames. */
+    private void showStory(List<StorySentence> lines) {
+        if (lines.equals(shownStory)) {
+            return;
+        }
+        ObservableList<Node> rows = story.getChildren();
+        Set<StorySentence> wanted = new HashSet<>(lines);
+        List<StorySentence> kept = new ArrayList<>(shownStory);
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            if (!wanted.contains(kept.get(i))) {
+                kept.remove(i);
+                rows.remove(i);
+            }
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            if (i == kept.size() || !kept.get(i).equals(lines.get(i))) {
+                kept.add(i, lines.get(i));
+                rows.add(i, line(lines.get(i)));
+            }
+        }
+        rows.remove(lines.size(), rows.size());
+        shownStory = lines;
     }
 
     private HBox line(StorySentence line) {
@@ -119,24 +149,29 @@ public final class ReportView extends VBox {
     }
 
     private void showOutages(List<ChaosReport.Stopwatch> list) {
-        List<Label> lines = new ArrayList<>();
         // what is over leaves its room to the story
         int running = (int) list.stream().filter(ChaosReport.Stopwatch::running).count();
         int shown = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
         int skipped = list.size() - shown;
-        for (ChaosReport.Stopwatch outage : list.subList(0, shown)) {
-            Label line = new Label(outage.text());
-            line.setWrapText(true);
-            line.setMinHeight(USE_PREF_SIZE);
-            line.getStyleClass().add("outage");
-            line.pseudoClassStateChanged(RUNNING, outage.running());
-            lines.add(line);
+        List<Label> lines = new ArrayList<>(stopwatches.subList(0, shown));
+        for (int i = 0; i < shown; i++) {
+            lines.get(i).setText(list.get(i).text());
+            lines.get(i).pseudoClassStateChanged(RUNNING, list.get(i).running());
         }
         if (skipped > 0) {
-            Label more = new Label(messages.get("outage.more", skipped));
-            more.getStyleClass().addAll("muted", "small");
+            more.setText(messages.get("outage.more", skipped));
             lines.add(more);
         }
-        outages.getChildren().setAll(lines);
+        if (!outages.getChildren().equals(lines)) {
+            outages.getChildren().setAll(lines);
+        }
+    }
+
+    private static Label stopwatch() {
+        Label line = new Label();
+        line.setWrapText(true);
+        line.setMinHeight(USE_PREF_SIZE);
+        line.getStyleClass().add("outage");
+        return line;
     }
 }

@@ -2,15 +2,20 @@ package org.clusterarium.views.chaos;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.chaos.StorySentence.Mood;
@@ -24,6 +29,7 @@ public final class StoryFormatter {
     /** The same thing about several nodes within this time is one sentence. */
     private static final long ONE_SENTENCE_MICROS = 100_000;
 
+    private static final int MOST_VOTES_TOLD = 5;
     private static final int TIME_COLUMN = 10;
 
     private final Messages messages;
@@ -61,7 +67,7 @@ public final class StoryFormatter {
     /** The sentences of the nodes alone, in order of time. */
     List<StorySentence> sentences(FailoverStory story, NodeNames names) {
         List<StorySentence> sentences = new ArrayList<>();
-        for (List<StoryStep> group : groups(story.steps())) {
+        for (List<StoryStep> group : groups(withoutEarlierVotes(story.steps()))) {
             StoryStep first = group.getFirst();
             sentences.add(new StorySentence(
                     first.sinceMicros(),
@@ -122,6 +128,28 @@ public final class StoryFormatter {
 
     String noNodeFailed() {
         return messages.get("writes.busy");
+    }
+
+    /** Of a large election only one vote is told: the latest that the candidate has counted, or else the latest. */
+    private static List<StoryStep> withoutEarlierVotes(List<StoryStep> steps) {
+        Map<List<Object>, List<StoryStep>> elections = new HashMap<>();
+        for (StoryStep step : steps) {
+            if (step.kind() == StoryKind.VOTE) {
+                elections
+                        .computeIfAbsent(List.of(step.actor(), step.epoch()), first -> new ArrayList<>())
+                        .add(step);
+            }
+        }
+        Set<StoryStep> leftOut = new HashSet<>();
+        for (List<StoryStep> votes : elections.values()) {
+            if (votes.size() > MOST_VOTES_TOLD) {
+                List<StoryStep> counted =
+                        votes.stream().filter(vote -> vote.needed() > 0).toList();
+                leftOut.addAll(votes);
+                leftOut.remove(counted.isEmpty() ? votes.getLast() : counted.getLast());
+            }
+        }
+        return steps.stream().filter(step -> !leftOut.contains(step)).toList();
     }
 
     private static List<List<StoryStep>> groups(List<StoryStep> steps) {

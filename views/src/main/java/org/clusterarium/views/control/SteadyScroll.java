@@ -1,5 +1,6 @@
 package org.clusterarium.views.control;
 
+import javafx.scene.Node;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
 
@@ -21,16 +22,37 @@ public final class SteadyScroll {
         return pane;
     }
 
-    /** Scrolls down by almost a screen; false if the end was visible already. */
-    public static boolean down(ScrollPane pane) {
+    /** Scrolls the pane around a part so that the part is at its top, as far as that is possible. Does nothing outside a scroll pane. */
+    public static void toTop(Node part) {
+        Node around = part;
+        while (around != null && !(around instanceof ScrollPane)) {
+            around = around.getParent();
+        }
+        if (around instanceof ScrollPane pane) {
+            pane.applyCss();
+            pane.layout();
+            Node content = pane.getContent();
+            double hidden = content.getLayoutBounds().getHeight()
+                    - pane.getViewportBounds().getHeight();
+            double top = content.sceneToLocal(part.localToScene(0, 0)).getY();
+            pane.setVvalue(hidden <= 0 ? 0 : Math.min(1, top / hidden));
+        }
+    }
+
+    /**
+     * Scrolls by almost a screen; false if that end was visible already.
+     *
+     * @param direction 1 for down, -1 for up
+     */
+    public static boolean page(ScrollPane pane, int direction) {
         double visible = pane.getViewportBounds().getHeight();
         double hidden = pane.getContent() == null || visible == 0
                 ? 0
                 : pane.getContent().getLayoutBounds().getHeight() - visible;
-        if (hidden * (1 - pane.getVvalue()) < 1) {
+        if (hidden * (direction > 0 ? 1 - pane.getVvalue() : pane.getVvalue()) < 1) {
             return false;
         }
-        pane.setVvalue(Math.min(1, pane.getVvalue() + SCREEN * visible / hidden));
+        pane.setVvalue(Math.clamp(pane.getVvalue() + direction * SCREEN * visible / hidden, 0, 1));
         return true;
     }
 }

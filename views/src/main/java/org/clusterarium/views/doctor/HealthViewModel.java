@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -37,7 +38,7 @@ public final class HealthViewModel {
     private static final long MICROS_PER_MILLI = 1_000;
     /** So often figures are judged again while nothing else has changed. */
     private static final long FIGURES_MICROS = 1_000_000;
-    /** Checks compare what every node says of every other: from here on, they get time to rest. */
+    /** Checks compare what every node says of every other: from here on, they run in the background and get time to rest. */
     private static final int MANY_NODES = 50;
 
     /**
@@ -61,7 +62,9 @@ public final class HealthViewModel {
     private final Map<String, Allowance> allowances = new HashMap<>();
     private final HealthJudge judge = new HealthJudge();
     private Optional<DeploymentSnapshot> judged = Optional.empty();
-    private DeploymentSnapshot last = DeploymentSnapshot.EMPTY;
+    private Executor background = Runnable::run;
+    private boolean isChecking;
+    private int checksAsked;
     private boolean isOperating;
     private boolean isAttended;
     private long sinceJudgedMicros;
@@ -85,6 +88,11 @@ public final class HealthViewModel {
         this.connections = connections;
         this.windowThread = windowThread;
         moment.deployment().subscribe(another -> forget());
+    }
+
+    /** Where large clusters are checked, which would stop the window for several frames. */
+    public void checkOn(Executor thread) {
+        background = thread;
     }
 
     /** Empty while nothing is shown, or nothing was seen of it yet. */
@@ -114,10 +122,7 @@ public final class HealthViewModel {
             judged = Optional.empty();
             judge.forgetLook();
         }
-        // all views change with a new snapshot: checks of many nodes wait for the next frame
-        boolean isBusyFrame = now != last && now.topology().nodes().size() > MANY_NODES;
-        last = now;
-        if (!isBusyFrame && isJudgementDue(now)) {
+        if (!isChecking && isJudgementDue(now)) {
             judge(now);
         }
         if (isLookDue(now)) {
@@ -184,6 +189,8 @@ public final class HealthViewModel {
 
     private void forget() {
         question++;
+        checksAsked++;
+        isChecking = false;
         judged = Optional.empty();
         judge.forget();
         seen.set(Seen.NOTHING);
@@ -229,17 +236,36 @@ public final class HealthViewModel {
         judged = Optional.of(now);
         sinceJudgedMicros = 0;
         moment.deployment().get().ifPresent(shown -> {
-            Map<Finding, Long> slow = new LinkedHashMap<>();
-            answers.slowness()
-                    .forEach((node, slowness) -> slow.put(
-                            new Finding.SlowNode(node, slowness.micros() / MICROS_PER_MILLI), slowness.lastMicros()));
-            Diagnosis made = judge.diagnose(now, shown, moment.live().get(), slow);
-            Optional<OperationState> underWay = operation.get();
-            seen.set(new Seen(
-                    Optional.of(underWay.map(made::during).orElse(made)),
-                    seen.get().isExamining(),
-                    seen.get().failure()));
-            standing.set(Optional.of(HealthJudge.stand(made, now, underWay, allowance(shown))));
+            Supplier<HealthJudge.Checked> checks =
+                    judge.checks(now, shown, moment.live().get());
+            int asked = ++checksAsked;
+            isChecking = now.views().size() > MANY_NODES;
+            if (isChecking) {
+                CompletableFuture.supplyAsync(checks, background)
+                        .whenComplete((checked, failure) -> windowThread.execute(() -> {
+                            if (asked == checksAsked) {
+                                isChecking = false;
+                                // a failure happens again here, where the window tells of it
+                                tell(failure == null ? checked : checks.get(), now, shown);
+                            }
+                        }));
+            } else {
+                tell(checks.get(), now, shown);
+            }
         });
+    }
+
+    private void tell(HealthJudge.Checked checked, DeploymentSnapshot now, Deployment shown) {
+        Map<Finding, Long> slow = new LinkedHashMap<>();
+        answers.slowness()
+                .forEach((node, slowness) -> slow.put(
+                        new Finding.SlowNode(node, slowness.micros() / MICROS_PER_MILLI), slowness.lastMicros()));
+        Diagnosis made = checked.diagnose(slow);
+        Optional<OperationState> underWay = operation.get();
+        seen.set(new Seen(
+                Optional.of(underWay.map(made::during).orElse(made)),
+                seen.get().isExamining(),
+                seen.get().failure()));
+        standing.set(Optional.of(HealthJudge.stand(made, now, underWay, allowance(shown))));
     }
 }

@@ -80,7 +80,7 @@ public final class LessonView extends VBox {
         foot.getStyleClass().add("lesson-foot");
         head = new HBox(title, close);
         getChildren().setAll(head, problem, scroll, foot);
-        viewModel.setScrollOn(() -> SteadyScroll.down(scroll));
+        viewModel.setScroll(direction -> SteadyScroll.page(scroll, direction));
         updates = viewModel.news().subscribe(number -> show());
     }
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -50,7 +50,8 @@ public final class LessonViewModel {
     private final Map<Choice, Integer> votes = new IdentityHashMap<>();
     private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
     private Optional<Deployment> lab = Optional.empty();
-    private BooleanSupplier scrollOn = () -> false;
+    private IntPredicate scroll = direction -> false;
+    private List<String> previewed = List.of();
     private boolean isStarting;
     private long restMicros;
 
@@ -319,14 +320,21 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** @param scroll shows more of a long page; false if its end was visible already */
-    void setScrollOn(BooleanSupplier scroll) {
-        scrollOn = scroll;
+    /** @param scroll shows more of a long page, 1 below and -1 above; false if that end was visible already */
+    void setScroll(IntPredicate scroll) {
+        this.scroll = scroll;
+    }
+
+    /** The step back of a presentation: the beginning of a long page, then the page before. */
+    public void goBack() {
+        if (!scroll.test(-1)) {
+            turn(-1);
+        }
     }
 
     /** The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. */
     public void goOn() {
-        if (scrollOn.getAsBoolean()) {
+        if (scroll.test(1)) {
             return;
         }
         Optional<Experiment> next = lesson.get()
@@ -355,6 +363,15 @@ public final class LessonViewModel {
             return;
         }
         restMicros = LOOK_MICROS;
+        // the addresses of Sentinels are known later than the lab
+        List<String> commands = lesson.get()
+                .flatMap(given -> current().experiment())
+                .map(this::commands)
+                .orElse(List.of());
+        if (!commands.equals(previewed)) {
+            previewed = commands;
+            changed();
+        }
         for (ExperimentDriver driver : List.copyOf(runs.values())) {
             if (driver.advance()) {
                 changed();

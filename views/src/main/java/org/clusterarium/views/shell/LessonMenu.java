@@ -21,7 +21,7 @@ record LessonMenu(WindowViewModel window, Messages messages, String entry) {
         }
         Stream<WindowAction> own = window.files(FileAction.OPEN_LESSON).get().stream()
                 .map(open -> action("openLesson", messages.get("action.openLesson"), open));
-        return Stream.of(given(), LessonCatalog.IDS.stream().map(this::action), own)
+        return Stream.of(given(), own, LessonCatalog.IDS.stream().map(this::action))
                 .flatMap(actions -> actions)
                 .toList();
     }
@@ -43,7 +43,13 @@ record LessonMenu(WindowViewModel window, Messages messages, String entry) {
                                 window.lesson().turn(1);
                             }
                         }),
-                        turn("previousPage", "Page Up", () -> window.lesson().turn(-1)),
+                        turn("previousPage", "Page Up", () -> {
+                            if (window.presenting().get()) {
+                                window.lesson().goBack();
+                            } else {
+                                window.lesson().turn(-1);
+                            }
+                        }),
                         turn("startAgain", "Shortcut+R", window.lesson()::startAgain)));
     }
 

@@ -107,6 +107,7 @@ public final class WindowViewModel {
         this.windowThread = windowThread;
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
+        health.checkOn(task -> Thread.ofPlatform().daemon().name("health-check").start(task));
         keys = new KeySearchViewModel(moment, windowThread);
         console = new ConsoleViewModel(moment, windowThread);
         keySpace = new KeySpaceViewModel(moment, windowThread);

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * Makes the rows of the timeline for a window of time. Snapshots are taken a few times per second, events are exact: where an event
@@ -17,16 +19,19 @@ final class TimelineLanes {
 
     /** @param end up to which everything is as it was seen last */
     static List<Lane> of(LaneHistory history, TimeWindow window, long end) {
-        List<Mark> marks = Mark.of(history.timeline()
-                .events(window.fromMicros() - EXPLAINED_WITHIN_MICROS, window.toMicros() + EXPLAINED_WITHIN_MICROS));
+        Map<NodeId, List<Mark>> marks = Mark.of(history.timeline()
+                        .events(
+                                window.fromMicros() - EXPLAINED_WITHIN_MICROS,
+                                window.toMicros() + EXPLAINED_WITHIN_MICROS))
+                .stream()
+                .collect(Collectors.groupingBy(Mark::lane));
         List<Lane> lanes = new ArrayList<>();
         history.changes().forEach((node, changes) -> {
             Map.Entry<Long, LaneState> last = changes.lastEntry();
             if (last.getValue().phase() == LaneState.Phase.REMOVED && last.getKey() < window.fromMicros()) {
                 return;
             }
-            List<Mark> own =
-                    marks.stream().filter(mark -> mark.lane().equals(node)).toList();
+            List<Mark> own = marks.getOrDefault(node, List.of());
             lanes.add(new Lane(node, segments(changes, own, end), inside(own, window)));
         });
         return lanes;

@@ -35,13 +35,29 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
 
     /** The part of the curve that is outside the discs at its ends. */
     Curve between(double fromRadius, double toRadius) {
-        double length = Math.max(1, Math.hypot(toX - fromX, toY - fromY));
-        double start = Math.min(0.45, fromRadius / length);
-        double end = Math.max(0.55, 1 - toRadius / length);
+        double start = leaves(fromRadius);
+        double end = 1 - reversed().leaves(toRadius);
         double middle = (start + end) / 2;
         double x = 2 * xAt(middle) - (xAt(start) + xAt(end)) / 2;
         double y = 2 * yAt(middle) - (yAt(start) + yAt(end)) / 2;
         return new Curve(xAt(start), yAt(start), x, y, xAt(end), yAt(end));
+    }
+
+    /** Where it leaves a disc around its start, from 0 to 0.45. A bent curve does so sooner than a straight one. */
+    private double leaves(double radius) {
+        double inside = 0;
+        double outside = 0.45;
+        for (int halving = 0; halving < 10; halving++) {
+            double t = (inside + outside) / 2;
+            double dx = xAt(t) - fromX;
+            double dy = yAt(t) - fromY;
+            if (dx * dx + dy * dy < radius * radius) {
+                inside = t;
+            } else {
+                outside = t;
+            }
+        }
+        return outside;
     }
 
     Curve reversed() {

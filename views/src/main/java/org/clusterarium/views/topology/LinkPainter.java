@@ -90,11 +90,6 @@ final class LinkPainter {
         stroke(graphics, lane);
     }
 
-    void drawReplication(GraphicsContext graphics, Replication replication, NodeShape master, Curve curve) {
-        drawArrow(graphics, replication, master, curve);
-        label(graphics, replication, curve);
-    }
-
     /** Of a replication, without words. */
     void drawArrow(GraphicsContext graphics, Replication replication, NodeShape master, Curve curve) {
         Palette palette = brush.palette();
@@ -110,7 +105,8 @@ final class LinkPainter {
         Brush.polygon(graphics, curve.toX(), curve.toY(), 6.5 * zoom, 3, Math.toDegrees(curve.endAngle()), colour);
     }
 
-    private void label(GraphicsContext graphics, Replication replication, Curve curve) {
+    /** Writes on the arrow of a replication that it is broken or lags. */
+    void label(GraphicsContext graphics, Replication replication, Curve curve) {
         if (replication.working() && !replication.isBehind()) {
             return;
         }

@@ -12,7 +12,7 @@ import org.clusterarium.views.control.Sprites;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 
-/** Draws nodes: a master as a filled disc whose arc is its share of the slots, a replica as a dotted ring. */
+/** Draws nodes: a master as a filled disc whose arc is its share of the slots, a replica as a dotted ring. The arc of an outdated claim is hatched. */
 final class NodePainter {
     private static final double DEAD_OPACITY = 0.42;
 
@@ -105,10 +105,16 @@ final class NodePainter {
         graphics.strokeOval(left, top, 2 * ring, 2 * ring);
         double share = (double) shape.node().slots().size() / HashSlot.COUNT;
         graphics.setStroke(palette.color(shade));
-        graphics.setLineCap(StrokeLineCap.ROUND);
+        if (shape.outdated()) {
+            graphics.setLineWidth(width * 1.6);
+            graphics.setLineDashes(width * 0.45, width * 0.55);
+        } else {
+            graphics.setLineCap(StrokeLineCap.ROUND);
+        }
         if (share > 0) {
             graphics.strokeArc(left, top, 2 * ring, 2 * ring, 90, -360 * share, ArcType.OPEN);
         }
+        graphics.setLineDashes();
         graphics.setLineCap(StrokeLineCap.BUTT);
     }
 
@@ -162,17 +168,26 @@ final class NodePainter {
                 });
     }
 
-    /** The one word above a node, which lies above the messages. */
+    /** The one word above a node, which lies above the messages. Without room for it, a cross means trouble and a ring a promotion. */
     void drawState(GraphicsContext graphics, NodeShape shape, Detail detail, boolean promoted) {
         Badge badge = Badge.of(shape, promoted);
         double zoom = brush.zoom();
-        if (badge != Badge.NONE && detail == Detail.DOTS) {
-            graphics.setStroke(brush.palette().color(badge.ink()));
-            graphics.setLineWidth(1.5);
-            Brush.cross(graphics, shape.x(), shape.y(), shape.radius());
-        } else if (badge != Badge.NONE) {
+        if (badge == Badge.NONE) {
+            return;
+        }
+        // words of neighbours would cover each other and the ports
+        boolean isCrowded = detail == Detail.DOTS
+                || detail == Detail.COMPACT && brush.badgeWidth(words.badge(Badge.PROMOTED)) > shape.cellWidth();
+        graphics.setStroke(brush.palette().color(badge.ink()));
+        graphics.setLineWidth(1.5 * zoom);
+        if (!isCrowded) {
             double y = shape.y() - shape.reach() - (detail == Detail.FULL ? 9 : 2) * zoom;
             brush.badge(graphics, words.badge(badge), shape.x(), y, badge.ink(), badge.surface());
+        } else if (badge == Badge.PROMOTED) {
+            double ring = shape.reach() + 2 * zoom;
+            graphics.strokeOval(shape.x() - ring, shape.y() - ring, 2 * ring, 2 * ring);
+        } else {
+            Brush.cross(graphics, shape.x(), shape.y(), shape.radius());
         }
     }
 }

@@ -8,6 +8,7 @@ import org.clusterarium.model.topology.ClusterNode;
  * A node on the canvas.
  *
  * @param cutOff as {@link org.clusterarium.model.deployment.DeploymentSnapshot#isCutOff} says
+ * @param outdated whether it claims slots that a master with a higher config epoch has taken over
  * @param shard number of its shard from 0, or -1 for a node without one
  * @param x of its centre, in pixels
  * @param radius of its disc without the ring, in pixels
@@ -17,6 +18,7 @@ public record NodeShape(
         ClusterNode node,
         Optional<NodeStatus> status,
         boolean cutOff,
+        boolean outdated,
         int shard,
         double x,
         double y,
@@ -27,7 +29,15 @@ public record NodeShape(
     /** The same without what changes from one poll to the next while nothing happens. */
     NodeShape withoutFigures() {
         return new NodeShape(
-                node.withoutTimes(), status.map(NodeStatus::withoutFigures), cutOff, shard, x, y, radius, cellWidth);
+                node.withoutTimes(),
+                status.map(NodeStatus::withoutFigures),
+                cutOff,
+                outdated,
+                shard,
+                x,
+                y,
+                radius,
+                cellWidth);
     }
 
     /** Radius of the ring that tells the share of the slots. */

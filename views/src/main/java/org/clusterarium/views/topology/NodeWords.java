@@ -76,6 +76,10 @@ final class NodeWords {
         if (shape.node().has(NodeFlag.HANDSHAKE)) {
             return messages.get("role.handshake");
         }
+        // Sentinels call a replaced master a replica, but it has not become one yet
+        if (!topology.has(Capability.BUS) && isDown(shape)) {
+            return messages.get("role.down");
+        }
         return messages.get(shape.node().isReplica() ? "role.replica" : "role.master");
     }
 
@@ -109,6 +113,9 @@ final class NodeWords {
             return new String[] {
                 topology.has(Capability.SLOTS) ? messages.get("node.noSlots") : messages.get("node.keys", keys)
             };
+        }
+        if (shape.outdated()) {
+            return new String[] {messages.get("node.claims", slots(shape)), messages.get("node.claims.short")};
         }
         String number = quantities.count(count);
         return new String[] {

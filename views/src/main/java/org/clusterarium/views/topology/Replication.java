@@ -31,4 +31,8 @@ public record Replication(
     List<Object> look() {
         return List.of(master, replica, working, isBehind() ? lagBytes : OptionalLong.empty(), extraWidth());
     }
+
+    boolean joins(NodeId node) {
+        return master.equals(node) || replica.equals(node);
+    }
 }

@@ -104,8 +104,8 @@ final class ShardLayout {
     }
 
     private TopologyLayout place(Grid grid, Detail detail, double radius, double below) {
-        Map<NodeId, ClusterNode> known =
-                RivalOwners.of(snapshot).shown(snapshot.topology()).byId();
+        RivalOwners rivals = RivalOwners.of(snapshot);
+        Map<NodeId, ClusterNode> known = rivals.shown(snapshot.topology()).byId();
         double row = row(grid.cellHeight(), TITLE + below);
         double left = detail == Detail.DOTS ? grid.cellWidth() / 2 : MARGIN * zoom + radius;
         List<ShardShape> shapes = new ArrayList<>();
@@ -128,6 +128,7 @@ final class ShardLayout {
                                     node,
                                     Optional.ofNullable(snapshot.nodes().get(node.id())),
                                     snapshot.isCutOff(node),
+                                    rivals.isOutdated(node.id()),
                                     column.shard(),
                                     x + left,
                                     y + TITLE * zoom + (at + 0.5) * row,

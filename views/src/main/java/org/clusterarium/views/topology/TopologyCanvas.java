@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.canvas.GraphicsContext;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
@@ -27,6 +28,7 @@ final class TopologyCanvas {
     private final ParticlePainter particles;
     private final Sprites captions;
     private final MovePainter movePainter;
+    private final ClientPainter client;
     private final NodeWords words;
     private Optional<Still> drawn = Optional.empty();
     private Optional<Upper> drawnAbove = Optional.empty();
@@ -34,6 +36,7 @@ final class TopologyCanvas {
     private TopologyLayout layout = new TopologyLayout(List.of(), List.of(), java.util.Map.of(), Detail.FULL, 1);
     private TopologyLayout ground = layout;
     private List<List<Object>> arrows = List.of();
+    private List<ClientLine> writes = List.of();
     private TopologyLinks links = new TopologyLinks(layout);
 
     /**
@@ -41,10 +44,12 @@ final class TopologyCanvas {
      *
      * @param ground without the figures, which are written above it
      * @param arrows what those of replication look like
+     * @param writes empty if the client is not drawn
      */
     private record Still(
             TopologyLayout ground,
             List<List<Object>> arrows,
+            Optional<List<ClientLine>> writes,
             Optional<NodeId> selected,
             Optional<String> selectedHost,
             Optional<NodeId> hovered,
@@ -76,6 +81,7 @@ final class TopologyCanvas {
         Sprites messagesBelow = canvas.addSpritesBelow(1);
         captions = canvas.addSpritesBelow(2);
         particles = new ParticlePainter(brush, messagesBelow, canvas.addSpritesBelow(2));
+        client = new ClientPainter(brush, messages);
         movePainter = new MovePainter(brush, messages);
     }
 
@@ -88,12 +94,14 @@ final class TopologyCanvas {
             layout = frame.layout();
             ground = layout.withoutFigures();
             arrows = frame.replications().stream().map(Replication::look).toList();
+            writes = ClientLine.of(viewModel.moment().snapshot().get());
             links = new TopologyLinks(layout);
             words.nameNodesAsIn(viewModel.moment().snapshot().get());
         }
         Still still = new Still(
                 ground,
                 arrows,
+                Optional.of(writes).filter(any -> viewModel.showsClient()),
                 viewModel.selection().node().get(),
                 viewModel.selection().host().get(),
                 viewModel.hovered().get(),
@@ -111,7 +119,8 @@ final class TopologyCanvas {
         // also if it is equal: the next one shares its parts, so that they are compared at once
         drawn = Optional.of(still);
         particles.draw(frame, links, canvas.canvasWidth(), message -> words.beside(message, frame.telling()));
-        drawCaptions(frame.timeMicros(), still.colours());
+        drawCaptions(
+                frame.timeMicros(), still, viewModel.moment().snapshot().get().probe());
         List<SlotMove> moves = viewModel.moves();
         long counted = moves.isEmpty() ? countedMicros(frame, viewModel) : frame.timeMicros();
         Upper upper = new Upper(still, frame.promoted(), Set.copyOf(viewModel.hidden()), moves, counted);
@@ -150,10 +159,14 @@ final class TopologyCanvas {
     }
 
     /** Figures change with every poll; each is a small picture, so that nothing else is painted with it. */
-    private void drawCaptions(long nowMicros, int colours) {
+    private void drawCaptions(long nowMicros, Still still, ProbeReport probe) {
+        int colours = still.colours();
         captions.begin();
         if (layout.detail() == Detail.FULL && !isByShard()) {
             layout.nodes().values().forEach(shape -> nodes.showCaption(captions, shape, nowMicros, colours));
+        }
+        if (still.writes().isPresent()) {
+            client.showFigures(captions, probe, canvas.canvasWidth(), canvas.canvasHeight(), colours);
         }
         captions.end();
     }
@@ -196,12 +209,24 @@ final class TopologyCanvas {
                             still.strangers(),
                             still.hovered().or(still::selected)));
         }
+        still.writes().ifPresent(lines -> client.draw(graphics, layout, lines));
         layout.racks().forEach(rack -> racks.drawWatching(graphics, rack, layout));
         for (Replication replication : replications) {
             NodeShape master = layout.nodes().get(replication.master());
             NodeShape replica = layout.nodes().get(replication.replica());
-            if (master != null && replica != null && layout.detail() != Detail.DOTS) {
-                linkPainter.drawReplication(graphics, replication, master, links.replication(master, replica));
+            boolean isShown = layout.nodes().size() <= TopologyViewModel.MANY_NODES
+                    ? layout.detail() != Detail.DOTS
+                    : still.hovered()
+                            .or(still::selected)
+                            .filter(replication::joins)
+                            .isPresent();
+            if (master != null && replica != null && isShown) {
+                Curve curve = links.replication(master, replica);
+                linkPainter.drawArrow(graphics, replication, master, curve);
+                // in large letters it would meet the captions, which say the same
+                if (!still.isPresented() || layout.detail() != Detail.FULL) {
+                    linkPainter.label(graphics, replication, curve);
+                }
             }
         }
         for (NodeShape shape : layout.nodes().values()) {

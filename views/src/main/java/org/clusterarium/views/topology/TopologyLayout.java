@@ -71,18 +71,19 @@ public record TopologyLayout(
             }
         }
         double radius = Math.min(MAX_RADIUS * zoom, Cell.room(inner.cellWidth(), inner.cellHeight()));
-        return place(snapshot, hosts, shards, new Frame(racks, inner, cells, radius, zoom));
+        return place(snapshot, hosts, shards, new Frame(racks, inner, cells, radius, zoom, RivalOwners.of(snapshot)));
     }
 
     /** @param cells of the inner grid, for nodes that do not follow each other */
-    private record Frame(Grid racks, Grid inner, Map<NodeId, Integer> cells, double radius, double zoom) {}
+    private record Frame(
+            Grid racks, Grid inner, Map<NodeId, Integer> cells, double radius, double zoom, RivalOwners rivals) {}
 
     private static TopologyLayout place(
             DeploymentSnapshot snapshot, List<HostStatus> hosts, ToIntFunction<NodeId> shards, Frame frame) {
         List<RackShape> racks = new ArrayList<>();
         Map<NodeId, NodeShape> placed = new LinkedHashMap<>();
         Map<NodeId, ClusterNode> known =
-                RivalOwners.of(snapshot).shown(snapshot.topology()).byId();
+                frame.rivals().shown(snapshot.topology()).byId();
         for (int i = 0; i < hosts.size(); i++) {
             RackShape rack = new RackShape(
                     hosts.get(i),
@@ -115,6 +116,7 @@ public record TopologyLayout(
                 node,
                 Optional.ofNullable(snapshot.nodes().get(node.id())),
                 snapshot.isCutOff(node),
+                frame.rivals().isOutdated(node.id()),
                 shard,
                 rack.x() + inner.x(index) + inner.cellWidth() / 2,
                 rack.y() + HEADER * frame.zoom() + inner.y(index) + inner.cellHeight() * 0.48,

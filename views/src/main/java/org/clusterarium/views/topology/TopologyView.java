@@ -173,7 +173,10 @@ public final class TopologyView extends StackPane implements FrameView {
             String perSecond = quantities.count(rateShown.perSecond());
             String key = rateShown.isInferred() ? "rate.inferred" : "rate";
             rate.setWordings(List.of(
-                    messages.get(key, perSecond, quantities.count(rateShown.links())),
+                    messages.get(
+                            rateShown.links() > 0 ? key : key + ".brief",
+                            perSecond,
+                            quantities.count(rateShown.links())),
                     messages.get(key + ".brief", perSecond),
                     ""));
             rateHelp.setText(messages.get(key + ".tooltip"));

@@ -32,6 +32,7 @@ import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.topology.TopologyFrame.Telling;
@@ -68,6 +69,7 @@ public final class TopologyViewModel {
     /** Nodes on hosts whose messages are delayed. */
     private Set<NodeId> slowed = Set.of();
 
+    private final NodeTraffic ofObserved = new NodeTraffic();
     private RateKey rateKey = new RateKey(-1, -1);
     private TrafficRate rate = TrafficRate.NONE;
 
@@ -134,6 +136,13 @@ public final class TopologyViewModel {
         return presented;
     }
 
+    /** Whether the client of a lab is drawn below the hosts. It has its room before it writes, so that nothing jumps. */
+    boolean showsClient() {
+        return presented.get()
+                && (moment.deployment().get().flatMap(Deployment::lab).isPresent()
+                        || !moment.snapshot().get().probe().targets().isEmpty());
+    }
+
     /** The node whose messages and links are shown where there are many: that under the pointer, or the selected one. */
     Optional<NodeId> observed() {
         return hovered.get().or(selection.node()::get);
@@ -168,7 +177,8 @@ public final class TopologyViewModel {
     public TopologyFrame frame(double width, double height, double zoom) {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
-        LayoutKey key = new LayoutKey(moment.snapshot().get(), width, height, zoom, hasChoice() && !byHost.get());
+        double above = height - (showsClient() ? ClientPainter.HEIGHT * zoom : 0);
+        LayoutKey key = new LayoutKey(moment.snapshot().get(), width, above, zoom, hasChoice() && !byHost.get());
         if (!key.isFor(layoutKey)) {
             arrange(key, timeline);
         }
@@ -187,12 +197,8 @@ public final class TopologyViewModel {
                     TrafficRate.NONE,
                     Telling.NOTHING);
         }
-        List<BusTraffic> sent = timeline.get().traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1).stream()
-                .filter(message -> layout.nodes().containsKey(message.from())
-                        && layout.nodes().containsKey(message.to()))
-                .toList();
-        Optional<Particle> step = step(sent, now);
-        List<BusTraffic> shown = sent.stream().filter(this::isShown).toList();
+        Optional<Particle> step = step(timeline.get(), now);
+        List<BusTraffic> shown = shown(timeline.get(), now);
         boolean isFlow = step.isEmpty() && asFlow(shown);
         return new TopologyFrame(
                 now,
@@ -205,23 +211,32 @@ public final class TopologyViewModel {
                 step.isPresent() ? Telling.STEP : presented.get() ? Telling.MEANING : Telling.NOTHING);
     }
 
+    private List<BusTraffic> shown(Timeline timeline, long now) {
+        List<BusTraffic> sent = layout.nodes().size() <= MANY_NODES
+                ? timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1)
+                : observed().map(node -> ofObserved.until(timeline, node, now)).orElse(List.of());
+        return sent.stream().filter(this::isShown).toList();
+    }
+
     private boolean isShown(BusTraffic message) {
         MessageKind kind = MessageKind.of(message.type());
-        boolean isOfObserved = layout.nodes().size() <= MANY_NODES
-                || observed()
-                        .filter(node -> node.equals(message.from()) || node.equals(message.to()))
-                        .isPresent();
-        return !hidden.contains(kind) && isOfObserved && !(kind.isGossip() && presented.get());
+        return !hidden.contains(kind) && !(kind.isGossip() && presented.get()) && isInPicture(message);
+    }
+
+    private boolean isInPicture(BusTraffic message) {
+        return layout.nodes().containsKey(message.from()) && layout.nodes().containsKey(message.to());
     }
 
     /** The message that a simulation has just sent or delivered, if it stands because of that. */
-    private Optional<Particle> step(List<BusTraffic> sent, long now) {
+    private Optional<Particle> step(Timeline timeline, long now) {
         boolean stands = moment.live().get()
                 && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
+        List<BusTraffic> sent =
+                stands ? timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1) : List.of();
         return sent.stream()
-                .filter(message -> stands
-                        && (message.timeMicros() == now
-                                || message.receivedMicros().orElse(now - 1) == now))
+                .filter(message ->
+                        message.timeMicros() == now || message.receivedMicros().orElse(now - 1) == now)
+                .filter(this::isInPicture)
                 .findFirst()
                 .map(message -> ParticlePositions.step(message, now));
     }
@@ -293,12 +308,18 @@ public final class TopologyViewModel {
         return List.copyOf(particles);
     }
 
-    private static List<TopologyFrame.Flow> flows(List<BusTraffic> shown, long now) {
+    /** Among many nodes, the PINGs and PONGs of two nodes are one flow: four lines to each node would hide the hosts. */
+    private List<TopologyFrame.Flow> flows(List<BusTraffic> shown, long now) {
         record Key(NodeId from, NodeId to, MessageKind kind) {}
         Map<Key, Integer> counts = new LinkedHashMap<>();
         for (BusTraffic message : shown) {
             if (message.timeMicros() > now - SECOND) {
-                counts.merge(new Key(message.from(), message.to(), MessageKind.of(message.type())), 1, Integer::sum);
+                MessageKind kind = MessageKind.of(message.type());
+                boolean isJoined = kind.isGossip() && layout.nodes().size() > MANY_NODES;
+                Key key = isJoined && message.from().compareTo(message.to()) > 0
+                        ? new Key(message.to(), message.from(), MessageKind.PING)
+                        : new Key(message.from(), message.to(), isJoined ? MessageKind.PING : kind);
+                counts.merge(key, 1, Integer::sum);
             }
         }
         List<TopologyFrame.Flow> flows = new ArrayList<>();
@@ -321,7 +342,9 @@ public final class TopologyViewModel {
         RateKey key = new RateKey(step, moment.live().get() ? 0 : timeline.revision());
         if (!key.equals(rateKey)) {
             long until = step * RATE_STEP;
-            rate = TrafficRate.of(timeline.traffic(until - TrafficRate.LINK_WINDOW_MICROS, until), until);
+            rate = layout.nodes().size() <= MANY_NODES
+                    ? TrafficRate.of(timeline.traffic(until - TrafficRate.LINK_WINDOW_MICROS, until), until)
+                    : TrafficRate.withoutLinks(timeline.traffic(until - SECOND, until));
             rateKey = key;
         }
         return rate;

@@ -11,7 +11,7 @@ import org.clusterarium.model.trace.TraceEvent.Evidence;
  * How busy the bus is.
  *
  * @param perSecond messages sent in the last second
- * @param links directed links on which a message was seen in the last {@link #LINK_WINDOW_MICROS}
+ * @param links directed links on which a message was seen in the last {@link #LINK_WINDOW_MICROS}; 0 if they were not counted
  * @param isInferred whether messages were concluded from polling, so that there were more than are known
  */
 public record TrafficRate(int perSecond, int links, boolean isInferred) {
@@ -21,6 +21,12 @@ public record TrafficRate(int perSecond, int links, boolean isInferred) {
     static final TrafficRate NONE = new TrafficRate(0, 0, false);
 
     private static final long SECOND = 1_000_000;
+
+    /** For many nodes: to count their links would take longer than a frame. */
+    static TrafficRate withoutLinks(List<BusTraffic> lastSecond) {
+        return new TrafficRate(
+                lastSecond.size(), 0, lastSecond.stream().anyMatch(message -> message.evidence() == Evidence.INFERRED));
+    }
 
     /** @param traffic of the last {@link #LINK_WINDOW_MICROS} before the moment */
     static TrafficRate of(List<BusTraffic> traffic, long nowMicros) {

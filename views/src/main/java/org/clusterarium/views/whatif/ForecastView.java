@@ -19,6 +19,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.NumberSpinner;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.SteadyScroll;
 import org.clusterarium.views.metrics.BarsChart;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.whatif.ForecastViewModel.Answer;
@@ -73,6 +74,15 @@ final class ForecastView extends VBox {
             Parts.show(problem, !text.isEmpty());
         }));
         subscriptions.add(viewModel.shown().subscribe(this::showAnswer));
+        // on a projector the answer is below the edge; while more runs come in, the user may scroll away
+        subscriptions.add(viewModel
+                .shown()
+                .map(shown -> shown.map(Answer::title))
+                .subscribe((before, after) -> {
+                    if (after.isPresent()) {
+                        SteadyScroll.toTop(progressRow.isVisible() ? progressRow : answer);
+                    }
+                }));
         subscriptions.add(viewModel.answers().subscribe(this::showAnswers));
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.views.words;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -18,6 +19,8 @@ import org.clusterarium.model.topology.NodeId;
 public final class NodeNames {
     /** Letters of the name of a host. */
     private static final int LONGEST = 24;
+
+    private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
 
     private final Map<NodeId, String> names;
     private final Optional<String> onlyHost;
@@ -90,7 +93,7 @@ public final class NodeNames {
 
     /** Whether it is an IPv4 or IPv6 address. */
     private static boolean isAddress(String hostName) {
-        return hostName.indexOf(':') >= 0 || hostName.matches("[0-9]+(\\.[0-9]+){3}");
+        return hostName.indexOf(':') >= 0 || IPV4.matcher(hostName).matches();
     }
 
     /** The trailing digits of a host name, or the whole name when there are none. */

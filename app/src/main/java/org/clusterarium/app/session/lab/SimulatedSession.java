@@ -8,8 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.session.survey.SlotRounds;
 import org.clusterarium.app.session.watch.SessionAccess;
@@ -41,6 +43,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private static final int MOST_THRICE = 100;
     /** Until so long after a fault, a run that waits there is near enough. */
     private static final long NEAR_MICROS = 25_000_000;
+    /** A future that opens paused is shown while so much of its past is still simulated: about a second of work for 60 nodes. */
+    private static final long SHOWN_AHEAD_MICROS = 8_000_000;
+
     /** So long the window needs the processor more than further runs do. */
     private static final long FIRST_PICTURES_NANOS = 2_000_000_000;
 
@@ -49,10 +54,14 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private final SimulationPace pace = new SimulationPace();
     private final StandbyRuns standby = new StandbyRuns(this::scenario);
     private final Thread thread;
+    private final AtomicInteger turning = new AtomicInteger();
+    private volatile long busyNanos;
     private volatile boolean closed;
+    /** While the lab is handed over, its run may still be in the past. For the own thread. */
+    private boolean isHolding;
 
     /** A lab and what looks at it from outside. */
-    private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots, long nanos) {}
+    private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots) {}
 
     private SimulatedSession(Function<LabClock, VirtualLab> maker, SessionWork.Maker worker) {
         thread = Thread.ofPlatform().daemon().name("simulation").unstarted(() -> run(maker, worker));
@@ -80,15 +89,23 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
      *
      * @param options with the origin in this simulation
      * @param speed with which its time begins to go by; 0 for not at all
+     * @param progress is told how much of the common past has been simulated again, in percent; what it throws ends the attempt
      */
-    public SimulatedSession turnOff(VirtualLab.Options options, SessionWork.Maker worker, double speed) {
+    public SimulatedSession turnOff(
+            VirtualLab.Options options, SessionWork.Maker worker, double speed, IntConsumer progress) {
         long sinceMicros = options.origin().orElseThrow().atMicros() - VirtualClock.START_MICROS;
-        return start(
-                clock -> standby.take(options.scenario(), sinceMicros)
-                        .map(run -> VirtualLab.turnOff(options, clock, run))
-                        .orElseGet(() -> VirtualLab.form(options, clock)),
+        long restMicros = speed > 0 || formed.join().lab().nodes().size() > MOST_THRICE ? 0 : SHOWN_AHEAD_MICROS;
+        turning.incrementAndGet();
+        SimulatedSession future = start(
+                clock -> VirtualLab.ahead(
+                        options, clock, standby.bringTo(options.scenario(), sinceMicros, restMicros, progress)),
                 worker,
                 speed);
+        future.formed.whenComplete((lab, failure) -> {
+            busyNanos = System.nanoTime();
+            turning.decrementAndGet();
+        });
+        return future;
     }
 
     /**
@@ -100,8 +117,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         if (formed.isDone() && !formed.isCompletedExceptionally()) {
             VirtualLab lab = formed.join().lab();
             long shown = Math.min(micros, lab.nowMicros());
-            boolean isSettled = System.nanoTime() - formed.join().nanos() >= FIRST_PICTURES_NANOS;
-            if (isSettled && lab.nodes().size() <= MOST_TWICE) {
+            boolean isSettled = turning.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
+            // while a large cluster runs, a second run would take the processor that the window needs
+            if (isSettled && lab.nodes().size() <= (pace.speed() > 0 ? MOST_THRICE : MOST_TWICE)) {
                 OptionalLong fault = lab.nodes().size() > MOST_THRICE ? OptionalLong.empty() : lastFault(lab, shown);
                 standby.stayAt(shown - VirtualClock.START_MICROS, fault);
             }
@@ -129,7 +147,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
 
     @Override
     public void betweenEvents(Runnable work) {
-        if (Thread.currentThread().equals(thread)) {
+        if (Thread.currentThread().equals(thread) && !isHolding) {
             work.run();
         } else {
             waiting.add(work);
@@ -140,7 +158,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         try (TempFolder folder = TempFolder.create()) {
             VirtualLab lab = maker.apply(this);
             lab.drivenBy(pace);
+            isHolding = true;
+            busyNanos = System.nanoTime();
             formed.complete(offer(lab, worker, folder.path()));
+            isHolding = false;
+            lab.catchUp();
             letTimeGoBy(lab);
         } catch (IOException | RuntimeException failure) {
             if (!formed.completeExceptionally(failure)) {
@@ -159,7 +181,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         SlotRounds slots = new SlotRounds(
                 lab.onlooker(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);
         lab.offer(work, Optional.of(slots));
-        return new Formed(lab, work, slots, System.nanoTime());
+        return new Formed(lab, work, slots);
     }
 
     private void letTimeGoBy(VirtualLab lab) {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StandbyRun implements AutoCloseable {
     /** Simulated at a time: a caller that wants the run waits for one such step at most. */
-    private static final long STEP_MICROS = 100_000;
+    static final long STEP_MICROS = 100_000;
     /** How far behind it may stay. A cluster of a hundred nodes makes up for that in some hundredths of a second. */
     private static final long BEHIND_MICROS = 500_000;
 

@@ -3,6 +3,7 @@ package org.clusterarium.app.session.lab;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
@@ -45,6 +46,27 @@ final class StandbyRuns implements AutoCloseable {
         StandbyRun first = isFollowerOlder ? follower : atFault;
         StandbyRun second = isFollowerOlder ? atFault : follower;
         return first.take(future, atMicros).or(() -> second.take(future, atMicros));
+    }
+
+    /**
+     * A run of that future shortly before the moment where it turns off. Without a run that waits, the whole past is simulated again on the caller's thread.
+     *
+     * @param restMicros so much of the way may be left
+     * @param progress is told how much of the way is done, in percent; what it throws ends the attempt
+     */
+    VirtualRun bringTo(Scenario future, long atMicros, long restMicros, IntConsumer progress) {
+        VirtualRun run = take(future, atMicros).orElseGet(() -> {
+            VirtualRun fresh = VirtualRun.of(future);
+            fresh.form();
+            return fresh;
+        });
+        long from = run.elapsedMicros();
+        long until = atMicros - restMicros;
+        while (run.elapsedMicros() < until) {
+            progress.accept((int) (100 * (run.elapsedMicros() - from) / (until - from)));
+            run.runFor(Math.min(StandbyRun.STEP_MICROS, until - run.elapsedMicros()));
+        }
+        return run;
     }
 
     /** Whether a run waits at this moment. */

@@ -16,6 +16,9 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.trace.FailoverStory;
@@ -26,6 +29,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.slotmap.OwnershipMap;
 import org.clusterarium.views.slotmap.SlotState;
+import org.clusterarium.views.topology.NodeShape;
 import org.clusterarium.views.topology.TopologyLayout;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +98,26 @@ class OneTruthTest {
         assertThat(sentence(watched)).contains("but only 1 reaches the others.");
     }
 
+    @Test
+    void aHostWhoseSentinelAnswersIsNotDeadAndTheClientFollowsTheFailover() {
+        VirtualLab watched = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
+        LabNode master = watched.nodes().getFirst();
+        String address = master.address().hostAndPort();
+        assertThat(watched.latest().probe().targets()).containsExactly(new ProbeReport.Target(address, true));
+
+        watched.inject(new Fault.KillNode(master.id()));
+        watched.runFor(2 * SECOND);
+        assertThat(watched.latest().hosts().getFirst().state()).isEqualTo(ProcessState.RUNNING);
+        assertThat(watched.latest().probe().targets()).containsExactly(new ProbeReport.Target(address, false));
+
+        watched.inject(new Fault.KillHost("host01"));
+        watched.runFor(30 * SECOND);
+        assertThat(watched.latest().hosts().getFirst().state()).isEqualTo(ProcessState.KILLED);
+        assertThat(watched.latest().probe().targets())
+                .singleElement()
+                .matches(target -> target.acknowledges() && !target.address().equals(address));
+    }
+
     private static String sentence(VirtualLab lab) {
         return new MomentWriter(Locale.ENGLISH)
                 .write(lab.timeline(), lab.nowMicros())
@@ -147,6 +171,11 @@ class OneTruthTest {
         assertThat(rings > HashSlot.COUNT)
                 .as("two owners in the picture, " + moment)
                 .isEqualTo(isSplit(situation));
+        assertThat(picture.nodes().values().stream()
+                        .filter(NodeShape::outdated)
+                        .map(shape -> shape.node().id()))
+                .as("hatched in the picture, " + moment)
+                .isEqualTo(situation instanceof Situation.Split it ? List.of(it.older()) : List.of());
         if (situation instanceof Situation.Replaced it) {
             assertThat(picture.nodes().get(it.by()).node().slots().size())
                     .as("picture, " + moment)
