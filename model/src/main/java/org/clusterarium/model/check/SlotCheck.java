@@ -44,11 +44,20 @@ final class SlotCheck {
                 continue;
             }
             if (node.has(NodeFlag.FAIL)) {
-                findings.add(new Finding.SlotsOfFailedOwner(node.id(), node.slots()));
+                SlotSet unserved = unserved(node);
+                if (!unserved.isEmpty()) {
+                    findings.add(new Finding.SlotsOfFailedOwner(node.id(), unserved));
+                }
             } else if (node.has(NodeFlag.NOADDR)) {
                 findings.add(new Finding.SlotsOfLostOwner(node.id(), node.slots()));
             }
         }
+    }
+
+    /** A master that is cut off still claims the slots that its successor serves. */
+    private SlotSet unserved(ClusterNode failed) {
+        boolean answers = views.stream().anyMatch(view -> view.observer().equals(failed.id()));
+        return answers ? failed.slots().minus(merged.coveredSlots()) : failed.slots();
     }
 
     /** Who holds itself for the owner. */

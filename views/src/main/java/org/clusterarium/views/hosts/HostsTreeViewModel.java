@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -91,7 +92,8 @@ public final class HostsTreeViewModel {
         Set<NodeId> promoted = promoted();
         NodeNames names = NodeNames.of(snapshot);
         ShardNumbering shards = moment.shards();
-        Map<NodeId, ClusterNode> nodes = snapshot.topology().byId();
+        Map<NodeId, ClusterNode> nodes =
+                RivalOwners.of(snapshot).shown(snapshot.topology()).byId();
         boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
         List<HostBranch> next = new ArrayList<>();
         for (HostStatus host : snapshot.hosts()) {

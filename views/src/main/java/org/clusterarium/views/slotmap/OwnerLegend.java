@@ -12,6 +12,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseDragEvent;
 import javafx.scene.layout.Pane;
+import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
@@ -74,7 +75,7 @@ final class OwnerLegend extends Pane {
         seen = snapshot;
         moving = onTheWay;
         NodeNames names = NodeNames.of(snapshot);
-        List<Owner> now = snapshot.topology().masters().stream()
+        List<Owner> now = RivalOwners.of(snapshot).shown(snapshot.topology()).masters().stream()
                 .filter(ClusterNode::isMember)
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
                 .map(node -> new Owner(

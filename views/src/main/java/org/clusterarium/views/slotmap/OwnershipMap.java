@@ -141,11 +141,11 @@ public final class OwnershipMap {
         return peerOf[slot] == NOBODY ? NOBODY : owners.get(peerOf[slot]).shard();
     }
 
-    /** Slots that exactly one living node serves, open ones included. */
+    /** Slots that a living node serves, also open ones and those with two owners. */
     public int served() {
         int count = 0;
         for (byte state : stateOf) {
-            if (state == SlotState.SERVED.ordinal() || state == SlotState.OPEN.ordinal()) {
+            if (state != SlotState.HOLE.ordinal() && state != SlotState.DOWN.ordinal()) {
                 count++;
             }
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.check.LossForecast;
@@ -234,6 +235,13 @@ class OneTruthTest {
         LossForecast whatIf = LossForecast.of(shown, Set.of());
 
         assertThat(state == HealthState.OUTAGE).as("state, " + moment).isEqualTo(!isServed);
+        if (isSplit(situation) && shown.health().coveredSlots().size() == HashSlot.COUNT) {
+            assertThat(SnapshotCheck.check(shown, SnapshotObservation.of(shown, Optional.empty())))
+                    .as("the successor serves the slots, " + moment)
+                    .noneMatch(Finding.SlotsOfFailedOwner.class::isInstance)
+                    .anyMatch(Finding.SlotsClaimedTwice.class::isInstance);
+            assertThat(OwnershipMap.of(shown, node -> 0).served()).isEqualTo(HashSlot.COUNT);
+        }
         if (!isSplit(situation)) {
             assertThat(whatIf.hasMajority())
                     .as("What if, " + moment)
