@@ -5,8 +5,16 @@ from celery.contrib.testing.worker import start_worker
 
 url = f"redis://127.0.0.1:{sys.argv[1]}"
 app = Celery("tasks", broker=url, backend=url)
-double = app.task(name="double")(lambda number: number * 2)
-total = app.task(name="total")(lambda numbers: sum(numbers))
+
+
+@app.task(name="double")
+def double(number):
+    return number * 2
+
+
+@app.task(name="total")
+def total(numbers):
+    return sum(numbers)
 
 
 @app.task(name="flaky", bind=True)

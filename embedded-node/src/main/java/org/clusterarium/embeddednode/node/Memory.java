@@ -6,7 +6,7 @@ import org.clusterarium.embeddednode.data.keyspace.Eviction;
 /** Keeps the dataset below {@code maxmemory}, or tells that memory is short. Estimates a large dataset at most every 10 ms. */
 final class Memory {
     private static final long SAMPLE_MICROS = 10_000;
-    private static final int FEW_KEYS = 16;
+    private static final int FEW_KEYS = 100;
 
     /** An empty server needs memory too: {@code maxmemory 1} refuses every write. */
     private static final long EMPTY_BYTES = 2;

@@ -39,7 +39,7 @@ class NodeSpeedBenchmark {
             warmUp(java);
             for (int pipeline : new int[] {1, 16}) {
                 for (String test : RedisBenchmark.TESTS) {
-                    compare(test, pipeline, redis, java);
+                    compare(report, test, pipeline, redis, java);
                 }
             }
         }
@@ -51,6 +51,21 @@ class NodeSpeedBenchmark {
         report.write();
     }
 
+    @Test
+    void scriptsBesideRedisServer() throws IOException {
+        Tools.need("redis-benchmark");
+        BenchReport scripts = new BenchReport("script-speed");
+        try (ServerProcess redis = ServerProcess.standalone(ServerProcess.Kind.REDIS_SERVER, 21810, folder);
+                ServerProcess java = ServerProcess.standalone(ServerProcess.Kind.JAVA_NODE, 21811, folder)) {
+            for (int pipeline : new int[] {16, 1}) {
+                measure(redis, RedisBenchmark.SCRIPT, pipeline);
+                measure(java, RedisBenchmark.SCRIPT, pipeline);
+                compare(scripts, RedisBenchmark.SCRIPT, pipeline, redis, java);
+            }
+        }
+        scripts.write();
+    }
+
     private static void warmUp(ServerProcess server) {
         for (int round = 0; round < WARM_UPS; round++) {
             for (String test : RedisBenchmark.TESTS) {
@@ -60,13 +75,13 @@ class NodeSpeedBenchmark {
         }
     }
 
-    /** MSET moves ten keys a request. */
+    /** MSET and the script handle ten keys a request. */
     private static int requests(String test, int pipeline) {
         int requests = pipeline == 1 ? SINGLE_REQUESTS : PIPELINED_REQUESTS;
-        return test.equals("mset") ? requests / 5 : requests;
+        return test.equals("mset") || test.equals(RedisBenchmark.SCRIPT) ? requests / 5 : requests;
     }
 
-    private void compare(String test, int pipeline, ServerProcess redis, ServerProcess java) {
+    private void compare(BenchReport into, String test, int pipeline, ServerProcess redis, ServerProcess java) {
         List<RedisBenchmark.Result> theirs = new ArrayList<>();
         List<RedisBenchmark.Result> ours = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -74,8 +89,8 @@ class NodeSpeedBenchmark {
             ours.add(measure(java, test, pipeline));
         }
         String key = test.toUpperCase(Locale.ROOT) + " P=" + pipeline;
-        put(key + " requests/s", theirs, ours, RedisBenchmark.Result::rate, ratios);
-        put(key + " p99 ms", theirs, ours, RedisBenchmark.Result::p99Millis, latencyRatios);
+        put(into, key + " requests/s", theirs, ours, RedisBenchmark.Result::rate, ratios);
+        put(into, key + " p99 ms", theirs, ours, RedisBenchmark.Result::p99Millis, latencyRatios);
     }
 
     /** The list of LPUSH begins anew each time: otherwise it would grow to many millions. */
@@ -84,7 +99,8 @@ class NodeSpeedBenchmark {
         return RedisBenchmark.run(server, test, pipeline, requests(test, pipeline));
     }
 
-    private void put(
+    private static void put(
+            BenchReport report,
             String key,
             List<RedisBenchmark.Result> theirs,
             List<RedisBenchmark.Result> ours,

@@ -2,6 +2,7 @@ package org.clusterarium.test.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.test.server.ServerProcess;
 
@@ -9,6 +10,12 @@ import org.clusterarium.test.server.ServerProcess;
 final class RedisBenchmark {
     /** The commands compared; MSET sets ten keys. */
     static final List<String> TESTS = List.of("set", "get", "incr", "lpush", "hset", "zadd", "mset");
+
+    /** The test that runs {@link #TEN_COMMANDS}. */
+    static final String SCRIPT = "evalsha";
+
+    private static final String TEN_COMMANDS =
+            "for i = 1, 5 do redis.call('set', KEYS[1] .. i, ARGV[1]) redis.call('get', KEYS[1] .. i) end return 1";
 
     static final int CLIENTS = 50;
     static final int KEYS = 100_000;
@@ -19,23 +26,24 @@ final class RedisBenchmark {
     private RedisBenchmark() {}
 
     static Result run(ServerProcess server, String test, int pipeline, int requests) {
-        String output = ServerProcess.run(
-                List.of(
-                        "redis-benchmark",
-                        "-p",
-                        Integer.toString(server.port()),
-                        "-t",
-                        test,
-                        "-c",
-                        Integer.toString(CLIENTS),
-                        "-n",
-                        Integer.toString(requests),
-                        "-P",
-                        Integer.toString(pipeline),
-                        "-r",
-                        Integer.toString(KEYS),
-                        "--csv"),
-                "");
+        List<String> command = new ArrayList<>(List.of(
+                "redis-benchmark",
+                "-p",
+                Integer.toString(server.port()),
+                "-c",
+                Integer.toString(CLIENTS),
+                "-n",
+                Integer.toString(requests),
+                "-P",
+                Integer.toString(pipeline),
+                "-r",
+                Integer.toString(KEYS),
+                "--csv"));
+        command.addAll(
+                test.equals(SCRIPT)
+                        ? List.of("EVALSHA", server.cli("SCRIPT", "LOAD", TEN_COMMANDS), "1", "k:__rand_int__", "v")
+                        : List.of("-t", test));
+        String output = ServerProcess.run(command, "");
         List<String> lines =
                 output.lines().filter(line -> line.matches("\"[A-Z].*\"\\d.*")).toList();
         assertThat(lines).as(output).hasSize(1);
