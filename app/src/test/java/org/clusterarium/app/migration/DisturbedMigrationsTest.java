@@ -135,8 +135,8 @@ class DisturbedMigrationsTest {
         }
 
         private void switchTo(Servers side, Writer writer) {
-            writer.use(side);
             running.switchOver();
+            writer.use(side);
             story.add("switch " + running.status().pauseMillis().orElseThrow());
             writer.awaitWrites(10);
         }

@@ -39,16 +39,16 @@ class MigrationRunTest {
             try (Running running = new Running(folder, old, young)) {
                 running.awaitFollowing();
                 writer.awaitWrites(100);
-                writer.use(young);
                 running.switchOver();
+                writer.use(young);
                 assertThat(old.ask("SET", "late", "write").complaint()).startsWith("NOPERM");
                 assertThat(Servers.words(young.ask("FCALL", "hello", 0))).isEqualTo("hi");
                 // in the formats of the newer server, and by commands that copy whole values
                 young.run(
                         "SELECT 7;" + ALL_TYPES + "; COPY words copied DB 8; MOVE stream 8; SORT numbers STORE sorted");
                 writer.awaitWrites(100);
-                writer.use(old);
                 running.switchOver();
+                writer.use(old);
                 writer.awaitWrites(20);
                 writer.close();
                 running.awaitEqual(old, young);
@@ -73,8 +73,8 @@ class MigrationRunTest {
                     target.moveSlotOf(Writer.list(i), false);
                     writer.awaitWrites(40);
                 }
-                writer.use(target);
                 running.switchOver();
+                writer.use(target);
                 writer.awaitWrites(20);
                 writer.close();
                 running.migration().compare();
