@@ -37,6 +37,7 @@ public final class MigrateJob {
     private final MigrateReport report;
     private Optional<MigrationStatus> told = Optional.empty();
     private long toldNanos;
+    private volatile boolean isStopping;
 
     public MigrateJob(RemoteAccess access, MigrateRequest request, Jobs.Console console) {
         this.access = access;
@@ -127,13 +128,17 @@ public final class MigrateJob {
                         .toCompletableFuture()
                 : CompletableFuture.completedFuture(null);
         boolean endsWithSwitch = request.has(Wish.SWITCH) && !request.has(Wish.KEEP_FOLLOWING);
+        Runnable stop = () -> {
+            isStopping = true;
+            migration.stop();
+        };
         var unused = switched.whenComplete((done, failure) -> {
             if (endsWithSwitch || failure != null) {
-                migration.stop();
+                stop.run();
             }
         });
-        try (var stop = new SafeStop(
-                migration::stop, "The migration did not stop in time. Nothing is lost: --resume continues it.")) {
+        try (var signal =
+                new SafeStop(stop, "The migration did not stop in time. Nothing is lost: --resume continues it.")) {
             while (!ended.isDone()) {
                 tell(
                         migration.status(),
@@ -182,6 +187,7 @@ public final class MigrateJob {
                                 .equals(now.trouble().map(Notice::kind)))
                 .isEmpty();
         if (isRunning
+                && !isStopping
                 && now.phase().compareTo(Phase.STOPPED) < 0
                 && (isNew || System.nanoTime() - toldNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
             toldNanos = System.nanoTime();

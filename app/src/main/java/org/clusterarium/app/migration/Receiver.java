@@ -16,6 +16,7 @@ import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.text.PlainText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
@@ -32,6 +33,9 @@ final class Receiver implements AutoCloseable {
      * REPLCONF that gets no answer.
      */
     private static final Command ACK_TO_VALKEY = Command.of("REPLCONF", "version", "7.2.4", "ACK", 0);
+
+    /** Sentinels ignore a replica with this port. With the usual 0, they would list it as a dead replica for ever. */
+    private static final int NO_PORT = 65_536;
 
     private static final int READ_MILLIS = 100;
     private static final long SILENCE_MILLIS = 60_000;
@@ -64,7 +68,7 @@ final class Receiver implements AutoCloseable {
             boolean isFull = answer[0].equals("+FULLRESYNC");
             Spool spool = isFull
                     ? streams.begin(
-                            master, new Spool.Head(answer[1], Long.parseLong(answer[2]), before.and(stableNow()), -1))
+                            master, new StreamHead(answer[1], Long.parseLong(answer[2]), before.and(stableNow()), -1))
                     : earlier.orElseThrow(
                             () -> new IOException("The server continues a stream that was not asked for"));
             spool.connected(master);
@@ -102,6 +106,10 @@ final class Receiver implements AutoCloseable {
         send(link, Command.of("REPLCONF", "capa", "eof", "capa", "psync2"), Command.of("REPLCONF", "version", "9.0.0"));
         link.reply();
         acknowledgement = link.reply().isOk() ? ACK_TO_VALKEY : ACK;
+        if (source.hasSentinels()) {
+            send(link, Command.of("REPLCONF", "listening-port", NO_PORT));
+            link.reply();
+        }
         send(
                 link,
                 earlier.map(spool -> Command.of("PSYNC", spool.head().replicationId(), spool.endOffset() + 1))

@@ -34,7 +34,7 @@ public final class Side {
     private final LettuceClusterGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
     private final Set<NodeAddress> known = new LinkedHashSet<>();
-    private boolean hasSentinels;
+    private volatile boolean hasSentinels;
     private volatile Layout last = new Layout(false, List.of(), List.of());
 
     /**
@@ -108,6 +108,10 @@ public final class Side {
                 .ifPresent(info ->
                         runIds.put(master, InfoParser.parse(info).text("run_id").orElse(master.hostAndPort()))));
         return runIds;
+    }
+
+    boolean hasSentinels() {
+        return hasSentinels;
     }
 
     /** The result of the last look. */

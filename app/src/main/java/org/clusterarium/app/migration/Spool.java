@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One stream on the disk: the snapshot of a source master, and the commands that it has sent since. The source never waits for the target, and commands can
  * be replayed if the target loses them in a failover. One thread appends, and another one reads.
  */
-public final class Spool {
-    private static final RecordFile<Head> FORMAT = Folders.format("Stream", Head.class);
+final class Spool {
+    private static final RecordFile<StreamHead> FORMAT = Folders.format("Stream", StreamHead.class);
     private static final String LOG = "log-";
     private static final long SEGMENT_BYTES = 16 << 20;
     /** Of what the target has confirmed. Its replicas may not have that yet. */
@@ -34,23 +34,14 @@ public final class Spool {
     /** The positions at which the files of commands begin. */
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
 
-    private volatile Head head;
+    private volatile StreamHead head;
     private volatile long end;
     private volatile long confirmed;
     private volatile Optional<NodeAddress> master = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
     private @Nullable FileChannel appended;
 
-    /**
-     * What the files alone do not tell.
-     *
-     * @param offset the replication offset of the snapshot
-     * @param claimed the slots that the snapshot has completely
-     * @param snapshotBytes -1 while it arrives; 0 if the target had the same data anyway, after a switch
-     */
-    public record Head(String replicationId, long offset, SlotSet claimed, long snapshotBytes) {}
-
-    private Spool(Path folder, Head head) {
+    private Spool(Path folder, StreamHead head) {
         this.number = Integer.parseInt(folder.getFileName().toString());
         this.folder = folder;
         this.head = head;
@@ -58,7 +49,7 @@ public final class Spool {
     }
 
     /** @param folder whose name is the number of the stream */
-    static Spool create(Path folder, Head head) throws IOException {
+    static Spool create(Path folder, StreamHead head) throws IOException {
         Spool spool = new Spool(folder, head);
         spool.save(head);
         return spool;
@@ -85,7 +76,7 @@ public final class Spool {
         }
     }
 
-    private void save(Head changed) throws IOException {
+    private void save(StreamHead changed) throws IOException {
         Folders.write(FORMAT, changed, folder.resolve("head"));
         head = changed;
     }
@@ -94,7 +85,7 @@ public final class Spool {
         return number;
     }
 
-    Head head() {
+    StreamHead head() {
         return head;
     }
 
@@ -112,13 +103,13 @@ public final class Spool {
 
     void snapshotArrived(long bytes) throws IOException {
         end = bytes;
-        save(new Head(head.replicationId(), head.offset(), head.claimed(), bytes));
+        save(new StreamHead(head.replicationId(), head.offset(), head.claimed(), bytes));
     }
 
     /** After a failover, the new master continues the same offsets under its own id. */
     void continuedAs(String replicationId) throws IOException {
         if (!replicationId.equals(head.replicationId())) {
-            save(new Head(replicationId, head.offset(), head.claimed(), head.snapshotBytes()));
+            save(new StreamHead(replicationId, head.offset(), head.claimed(), head.snapshotBytes()));
         }
     }
 

@@ -22,6 +22,7 @@ import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 import org.slf4j.LoggerFactory;
@@ -131,6 +132,8 @@ final class Streams implements AutoCloseable {
                 notes.accept(e.notice());
             }
             failures.put(master, e.notice());
+        } catch (RuntimeException e) {
+            failures.put(master, Notice.of(Kind.FAILED, e.toString()));
         } finally {
             for (Spool spool : spools.values()) {
                 if (!spool.hasSnapshot() && spool.master().isEmpty() && !offered.contains(spool)) {
@@ -147,7 +150,7 @@ final class Streams implements AutoCloseable {
     }
 
     /** A master sends a snapshot. */
-    synchronized Spool begin(NodeAddress master, Spool.Head head) {
+    synchronized Spool begin(NodeAddress master, StreamHead head) {
         try {
             if (isClosed) {
                 throw new IOException("The migration has stopped");

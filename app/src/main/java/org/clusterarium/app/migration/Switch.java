@@ -14,6 +14,7 @@ import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -175,7 +176,7 @@ final class Switch {
             InfoReply info = InfoParser.parse(Links.required(master.address(), commands.getLast(), replies.getLast())
                     .text()
                     .orElse(""));
-            Spool.Head head = new Spool.Head(
+            StreamHead head = new StreamHead(
                     info.text("master_replid").orElse(""),
                     info.number("master_repl_offset").orElse(0),
                     to.stableAt(master.address()),

@@ -283,6 +283,22 @@ class MigrationRunTest {
     }
 
     @Test
+    void sentinelsDoNotListTheMigrationAsAReplica() throws Exception {
+        try (Servers source = Servers.withSentinel(TestServer.VALKEY_9, folder);
+                Servers target = Servers.single(TestServer.REDIS_7);
+                Running running = new Running(folder, source, target)) {
+            running.awaitFollowing();
+            // after a reset it asks the master at once
+            source.at(source.seed(), "SENTINEL", "RESET", "main");
+            source.awaitWhole();
+            assertThat(source.info(source.masters().getFirst(), "connected_slaves"))
+                    .isEqualTo("2");
+            assertThat(source.at(source.seed(), "SENTINEL", "REPLICAS", "main").items())
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void theSourceNeverCountsTheMigrationAsAReplicaThatHasAWrite() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7);

@@ -207,7 +207,7 @@ final class Servers implements AutoCloseable {
                                 .allMatch(master -> !hasReplicas()
                                         || info(master, "slave0")
                                                 .concat(info(master, "slave1"))
-                                                .matches(".*port=[1-9]\\d*,state=online.*"))
+                                                .matches(".*port=(?!65536)[1-9]\\d*,state=online.*"))
                         && (sentinels.isEmpty()
                                 || entry(client, 0).equals(masters().getFirst()) && isWatched()));
     }

@@ -74,7 +74,7 @@ final class Writer implements AutoCloseable {
                             .computeIfAbsent(list(tag), any -> new ArrayList<>())
                             .add(number);
                     writes.incrementAndGet();
-                    Pace.sleep(2);
+                    Pace.sleep(4);
                 } else {
                     Pace.sleep(10);
                     used = side;
