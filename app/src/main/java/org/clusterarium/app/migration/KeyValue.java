@@ -24,6 +24,9 @@ import org.clusterarium.model.topology.NodeAddress;
 record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
     static final Command ROLE = Command.of("ROLE");
 
+    private static final Command DUMP = Command.of("DUMP");
+    private static final Command EXPIRY = Command.of("PEXPIRETIME");
+
     private static final int PORTION_KEYS = 50;
     private static final long PORTION_BYTES = 4 << 20;
 
@@ -70,8 +73,8 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     }
 
     private static List<Command> questions(Key key, boolean isExact) {
-        Command dump = Command.of("DUMP", key);
-        Command expiry = Command.of("PEXPIRETIME", key);
+        Command dump = DUMP.with(key);
+        Command expiry = EXPIRY.with(key);
         return isExact ? List.of(Command.MULTI, dump, expiry, ROLE, Command.EXEC) : List.of(dump, expiry);
     }
 

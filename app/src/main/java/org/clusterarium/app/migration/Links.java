@@ -17,7 +17,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.clusterarium.app.servers.ServerConnection;
 import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -200,12 +199,12 @@ final class Links implements AutoCloseable {
      * @param words of the command before the key
      */
     Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, String... words) {
-        Map<Key, NodeReply> answers = new HashMap<>();
+        Map<Key, NodeReply> answers = HashMap.newHashMap(keys.size());
+        Command question = Command.of((Object[]) words);
         each(
                 layout,
                 keys,
-                key -> List.of(Command.of(
-                        Stream.concat(Stream.of(words), Stream.of(key)).toArray())),
+                key -> List.of(question.with(key)),
                 (master, key, replies) -> answers.put(key, replies.getFirst()));
         return answers;
     }
@@ -223,11 +222,11 @@ final class Links implements AutoCloseable {
                     .ifPresent(master -> byMaster.computeIfAbsent(master.address(), any -> new ArrayList<>())
                             .add(key)));
             Map<NodeAddress, List<Command>> commands = new HashMap<>();
-            byMaster.forEach((master, own) -> commands.put(
-                    master,
-                    in(
-                            database,
-                            own.stream().map(questions).flatMap(List::stream).toList())));
+            byMaster.forEach((master, own) -> {
+                List<Command> asked = new ArrayList<>();
+                own.forEach(key -> asked.addAll(questions.apply(key)));
+                commands.put(master, in(database, asked));
+            });
             exchange(commands).forEach((master, framed) -> {
                 List<NodeReply> replies = within(master, database, framed);
                 List<Key> own = Objects.requireNonNull(byMaster.get(master));

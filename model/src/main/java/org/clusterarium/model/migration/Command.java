@@ -39,6 +39,14 @@ public final class Command {
         return of("SELECT", database);
     }
 
+    /** The same with a key as its last word. */
+    public Command with(Key key) {
+        List<byte[]> all = new ArrayList<>(words.size() + 1);
+        all.addAll(words);
+        all.add(key.bytes());
+        return new Command(all);
+    }
+
     /** In capitals. */
     public String name() {
         return text(0).toUpperCase(Locale.ROOT);
