@@ -135,10 +135,14 @@ final class Links implements AutoCloseable {
 
     /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
     void change(Map<NodeAddress, List<Command>> commands) {
-        commands.forEach((server, own) -> own.forEach(command -> to(server)
-                .log(NodeCommand.ofBytes(IntStream.range(0, command.size())
-                        .mapToObj(command::word)
-                        .toList()))));
+        try {
+            commands.forEach((server, own) -> own.forEach(command -> to(server)
+                    .log(NodeCommand.ofBytes(IntStream.range(0, command.size())
+                            .mapToObj(command::word)
+                            .toList()))));
+        } catch (IllegalStateException e) {
+            throw Side.notLogged(e);
+        }
         exchange(commands).forEach((server, replies) -> {
             List<Command> own = Objects.requireNonNull(commands.get(server));
             IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));

@@ -141,7 +141,14 @@ public final class Side {
             return gateway.forMigration(server, NodeCommand.of(purpose));
         } catch (IOException e) {
             throw lost(server, e);
+        } catch (IllegalStateException e) {
+            throw notLogged(e);
         }
+    }
+
+    /** The audit log cannot be written, so nothing may be changed. */
+    static MigrationException notLogged(IllegalStateException failure) {
+        return new MigrationException(Kind.NOT_LOGGED, String.valueOf(failure.getMessage()));
     }
 
     static MigrationException lost(NodeAddress server, IOException failure) {

@@ -209,12 +209,18 @@ final class Streams implements AutoCloseable {
 
     /** Streams that no master will continue. */
     List<Spool> ended() {
-        List<Spool> idle = spools.values().stream()
-                .filter(spool -> spool.master().isEmpty())
+        // each master is asked once, for a connection can come and go meanwhile
+        Layout layout = source.last();
+        List<Spool> followed = layout.addresses().stream()
+                .flatMap(master -> at(master).stream())
                 .toList();
-        return idle.isEmpty() || !isFollowing()
-                ? List.of()
-                : idle.stream().filter(spool -> spool.master().isEmpty()).toList();
+        if (!layout.isComplete()
+                || !isScanning && followed.size() < layout.masters().size()) {
+            return List.of();
+        }
+        return spools.values().stream()
+                .filter(spool -> !followed.contains(spool) && spool.master().isEmpty())
+                .toList();
     }
 
     /** Deletes a stream. If it has a master, that master will send a new snapshot. */

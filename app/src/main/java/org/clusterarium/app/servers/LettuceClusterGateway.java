@@ -274,9 +274,8 @@ public final class LettuceClusterGateway implements ClusterGateway, WorkGateway 
                         command,
                         false,
                         !CommandPolicy.changesNothing(command))));
-        ServerConnection connection = new ServerConnection(options, server, log);
         log.accept(purpose);
-        return connection;
+        return new ServerConnection(options, server, log);
     }
 
     /** How commands get to a node, with the answers in order; never fails. */

@@ -45,6 +45,7 @@ public record Notice(Kind kind, List<Object> facts) {
         NO_MASTER(Level.WAIT),
         NOT_NOW(Level.WAIT),
         DISK(Level.WAIT),
+        NOT_LOGGED(Level.WAIT),
         SWITCH_POSTPONED(Level.WAIT),
 
         TARGET_NOT_EMPTY(Level.RISK),
