@@ -109,7 +109,7 @@ final class MigrateCommand implements Callable<Integer> {
 
         @Option(
                 names = "--yes",
-                description = "Start without a question. This does not accept any risk of losing data.")
+                description = "Start and switch without a question. This does not accept any risk of losing data.")
         private boolean yes;
 
         @Option(names = "--dry-run", description = "Only show what would be migrated, and what cannot be.")

@@ -122,11 +122,14 @@ public final class MigrateJob {
 
     private int follow(Migration migration, MigrationPreview preview, boolean switches) {
         CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
+        CompletableFuture<Void> go = new CompletableFuture<>();
         CompletableFuture<Void> switched = switches
-                ? migration
-                        .switchOver(request.redirect(), request.accepted().contains(Kind.WRITES_NOT_STOPPED))
-                        .toCompletableFuture()
+                ? go.thenCompose(now -> migration.switchOver(
+                        request.redirect(), request.accepted().contains(Kind.WRITES_NOT_STOPPED)))
                 : CompletableFuture.completedFuture(null);
+        if (request.has(Wish.YES)) {
+            go.complete(null);
+        }
         boolean endsWithSwitch = request.has(Wish.SWITCH) && !request.has(Wish.KEEP_FOLLOWING);
         Runnable stop = () -> {
             isStopping = true;
@@ -143,6 +146,15 @@ public final class MigrateJob {
                 tell(
                         migration.status(),
                         !(endsWithSwitch && migration.status().pauseMillis().isPresent()));
+                if (!switched.isDone() && !go.isDone() && migration.status().phase() == Phase.FOLLOWING) {
+                    // the migration follows meanwhile, so the user can choose the moment
+                    if (console.isConfirmed("Type yes to switch now: ")) {
+                        go.complete(null);
+                    } else {
+                        stop.run();
+                        ended.exceptionally(failure -> null).join();
+                    }
+                }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
             }
             MigrationStatus last = migration.status();

@@ -161,6 +161,21 @@ class MigrateJobTest {
     }
 
     @Test
+    void valuesOfModulesNeedTheModuleOrAreLeftWhereTheyAre() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_8_6);
+                Servers same = Servers.single(TestServer.REDIS_8_6);
+                Servers older = Servers.single(TestServer.REDIS_7)) {
+            source.run("VADD vectors VALUES 2 1 2 a; VADD vectors VALUES 2 3 1 b; SET text a");
+            refused(source, older, "--yes --switch", "does not have the module", "vectors", "--skip-modules");
+            done(source, older, "--yes --resume --switch --skip-modules");
+            assertThat(older.content()).containsOnlyKeys("0 text");
+            done(older, source, "--yes --resume --switch");
+            done(source, same, "--yes --switch");
+            assertThat(Servers.words(same.ask("VCARD", "vectors"))).isEqualTo("2");
+        }
+    }
+
+    @Test
     void resumingDoesNotEmptyAnotherServerAtTheSameAddress() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7)) {
