@@ -29,7 +29,7 @@ import org.clusterarium.model.watch.Deployment;
 public final class FleetViewModel {
     private static final long PACE_MICROS = 500_000;
     /** So often new figures of healthy deployments are shown. To paint them costs as much as to ask the servers. */
-    private static final long CALM_MICROS = 5_000_000;
+    private static final long CALM_MICROS = 15_000_000;
 
     private final List<Deployment> open;
     private final Supplier<Optional<Connections>> connections;

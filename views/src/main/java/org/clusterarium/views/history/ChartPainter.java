@@ -1,5 +1,7 @@
 package org.clusterarium.views.history;
 
+import javafx.scene.shape.StrokeLineCap;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,6 +28,9 @@ final class ChartPainter {
     private static final double LEAST_MARK = 3;
     /** With more lines, the bands of their peaks would hide them. */
     private static final int MOST_BANDS = 12;
+
+    /** Points of a line that are drawn at once. JavaFX sorts all edges of a shape for each row of pixels, which takes long for a restless line. */
+    private static final int PIECE = 16;
 
     private final Brush brush;
     private final Palette palette;
@@ -134,6 +139,7 @@ final class ChartPainter {
             graphics.setStroke(palette.color(Axes.colour(line), line.isMaster() ? 1 : 0.7));
             graphics.setLineWidth((line.isMaster() ? 1.8 : 0.9) * brush.zoom());
             graphics.setLineJoin(StrokeLineJoin.BEVEL);
+            graphics.setLineCap(StrokeLineCap.BUTT);
             graphics.setFill(palette.color(Axes.colour(line), 0.18));
             line.series().stretches().forEach(stretch -> stretch(graphics, stretch, most));
         }
@@ -155,7 +161,10 @@ final class ChartPainter {
         if (chart.lines().size() <= MOST_BANDS) {
             graphics.fillPolygon(xs, ys, 2 * count);
         }
-        graphics.strokePolyline(xs, ys, count);
+        for (int from = 0; from < count - 1; from += PIECE) {
+            int to = Math.min(count, from + PIECE + 1);
+            graphics.strokePolyline(Arrays.copyOfRange(xs, from, to), Arrays.copyOfRange(ys, from, to), to - from);
+        }
     }
 
     private void heat(GraphicsContext graphics, List<SlotSample> samples) {
