@@ -91,7 +91,7 @@ class ClusterWindowTest {
         assertThat(slots(target)).as("nothing runs before Apply").isEqualTo(before);
         window.picture("cluster-staged");
 
-        window.onFx(() -> window.window().operations().pace().set(new OperationPace(30)));
+        window.onFx(() -> window.window().operations().pace().set(new OperationPace(100)));
         window.click("operation-apply");
         Await.until("some slots have moved", 20, () -> !slots(target).equals(before));
         window.click("operation-pause");

@@ -1,11 +1,11 @@
 package org.clusterarium.views.history;
 
-import javafx.scene.shape.StrokeLineCap;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.shape.StrokeLineJoin;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.check.HealthState;
