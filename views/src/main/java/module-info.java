@@ -26,6 +26,7 @@ module org.clusterarium.views {
     exports org.clusterarium.views.keyspace;
     exports org.clusterarium.views.lesson;
     exports org.clusterarium.views.metrics;
+    exports org.clusterarium.views.migration;
     exports org.clusterarium.views.moment;
     exports org.clusterarium.views.nodes;
     exports org.clusterarium.views.operation;

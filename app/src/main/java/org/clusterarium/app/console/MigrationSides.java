@@ -14,6 +14,7 @@ import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -81,16 +82,30 @@ final class MigrationSides {
     }
 
     private int side(RemoteAccess way, ConnectionRequest connection, MigrateRequest.End end, ToIntFunction<Side> work) {
+        return side(
+                new ClusterJob(way, console),
+                connection,
+                new Migrations.End(way.settings(connection), end.master(), end.confirmation()),
+                masters -> console.failed("The Sentinels of " + end.word() + " watch " + String.join(", ", masters)
+                        + ". Name one of these with --source-master or --target-master."),
+                work);
+    }
+
+    /** @param unnamed gets the masters of the Sentinels, if it is not clear which one is meant */
+    static int side(
+            ClusterJob job,
+            ConnectionRequest connection,
+            Migrations.End end,
+            ToIntFunction<List<String>> unnamed,
+            ToIntFunction<Side> work) {
         ClusterJob.Manner manner =
                 new ClusterJob.Manner(ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true);
-        return new ClusterJob(way, console).look(connection, manner, look -> {
+        return job.look(connection, manner, look -> {
             look.requireOneCluster();
-            ConnectionSettings settings = way.settings(connection);
+            ConnectionSettings settings = end.connection();
             Optional<String> master = master(look, settings, end);
             if (master.isEmpty() && !look.sentinels().isEmpty()) {
-                return console.failed("The Sentinels of " + end.word() + " watch "
-                        + String.join(", ", look.sentinels().masterNames())
-                        + ". Name one of these with --source-master or --target-master.");
+                return unnamed.applyAsInt(look.sentinels().masterNames());
             }
             Supplier<Optional<NodeAddress>> named =
                     () -> master.flatMap(name -> look.watching().again().leading(name))
@@ -104,7 +119,7 @@ final class MigrationSides {
         });
     }
 
-    private static Optional<String> master(ClusterJob.Look look, ConnectionSettings settings, MigrateRequest.End end) {
+    private static Optional<String> master(ClusterJob.Look look, ConnectionSettings settings, Migrations.End end) {
         List<String> names = look.sentinels().masterNames();
         if (!end.master().isEmpty()) {
             return Optional.of(end.master()).filter(names::contains);

@@ -200,6 +200,21 @@ public final class RemoteAccess {
         return new RemoteAccess(properties, changed, border);
     }
 
+    /** The same with these passwords, and none from the environment. */
+    RemoteAccess with(Secrets secrets) {
+        Map<String, String> changed = new HashMap<>(environment);
+        Map.of(
+                        PASSWORD_VARIABLE,
+                        secrets.servers(),
+                        SSH_PASSWORD_VARIABLE,
+                        secrets.ssh(),
+                        SENTINEL_PASSWORD_VARIABLE,
+                        secrets.sentinels())
+                .forEach((name, secret) ->
+                        changed.put(name, secret.map(String::new).orElse("")));
+        return new RemoteAccess(properties, changed, border);
+    }
+
     /** Which servers outside clusters belong together. */
     public KnownServers knownServers() {
         return new KnownServers(

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import sun.misc.Signal;
 
 /** Ctrl-C and SIGTERM ask for a stop. The process ends when it has been made, or after some seconds without it. A second Ctrl-C ends it at once. */
-final class SafeStop implements AutoCloseable {
+public final class SafeStop implements AutoCloseable {
     /** With what a process takes to end besides, less than 5 s. */
     static final Duration PATIENCE = Duration.ofMillis(4_500);
 
@@ -22,7 +22,7 @@ final class SafeStop implements AutoCloseable {
      * @param stop asks for the stop; called at most once
      * @param wayOn what a person reads if the stop is not made in time: what may be half done, and how to go on
      */
-    SafeStop(Runnable stop, String wayOn) {
+    public SafeStop(Runnable stop, String wayOn) {
         this(stop, wayOn, PATIENCE);
     }
 

@@ -40,6 +40,7 @@ import org.clusterarium.model.deployment.SshSettings;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.migration.MigrationViewModel;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,11 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final Map<String, ConnectionSettings> saved = new LinkedHashMap<>();
     private final Map<String, RemoteSession> open = new LinkedHashMap<>();
 
+    /** Of the open ones: without a keychain the user has typed them. */
+    private final Map<String, Secrets> inUse = new LinkedHashMap<>();
+
+    private final WindowMigrations migrations;
+
     /** Saved ones are read at once. */
     public RemoteConnections(WindowViewModel window, Properties properties, Map<String, String> environment) {
         this.window = window;
@@ -66,6 +72,10 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         this.file = new SettingsFile(SettingsLocation.settingsFile(properties, environment));
         this.recorder = new Recorder(access.history(), this::warn);
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
+        this.migrations = new WindowMigrations(access, this);
+        window.onWindowThread(() -> window.fleet()
+                .migration()
+                .set(Optional.of(new MigrationViewModel(migrations, window::onWindowThread))));
     }
 
     @Override
@@ -86,6 +96,17 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                         store.read(name, SecretStore.Purpose.SSH),
                         store.read(name, SecretStore.Purpose.SENTINELS)),
                 threads);
+    }
+
+    /** Those with which the window is connected to these servers, or else those of the keychain. */
+    synchronized CompletionStage<Secrets> secretsInUse(ConnectionSettings settings) {
+        return Optional.ofNullable(open.get(settings.name()))
+                .map(RemoteSession::settings)
+                .filter(used ->
+                        used.seeds().equals(settings.seeds()) && used.ssh().equals(settings.ssh()))
+                .map(used -> inUse.get(used.name()))
+                .map(CompletableFuture::completedStage)
+                .orElseGet(() -> secretsOf(settings.name()));
     }
 
     @Override
@@ -132,6 +153,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     return;
                 }
                 open.put(settings.name(), session);
+                inUse.put(settings.name(), secrets);
                 recorder.follow(session);
                 if (save) {
                     saved.put(settings.name(), settings.withAllowance(allowance(settings.name())));
@@ -240,6 +262,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         RemoteSession session;
         synchronized (this) {
             session = open.remove(name);
+            inUse.remove(name);
             if (session != null && saved.containsKey(name)) {
                 saved.put(name, session.settingsToRemember().withAllowance(allowance(name)));
             }
@@ -304,9 +327,10 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         });
     }
 
-    /** Ends every connection, and returns when everything is written. */
+    /** Stops a migration, ends every connection, and returns when everything is written. */
     @Override
     public void close() {
+        migrations.close();
         synchronized (this) {
             Set.copyOf(open.keySet()).forEach(this::end);
             writing.shutdown();

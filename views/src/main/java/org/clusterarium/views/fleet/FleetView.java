@@ -46,6 +46,9 @@ public final class FleetView extends VBox {
 
         void chooseNotifications();
 
+        /** Opens the page of a migration, with this source. */
+        void migrate(ConnectionSettings source);
+
         void edit(ConnectionSettings settings);
 
         void copy(ConnectionSettings settings);
@@ -217,6 +220,7 @@ public final class FleetView extends VBox {
             }
             items.add(item("edit", () -> ways.edit(settings)));
             items.add(item("copy", () -> ways.copy(settings)));
+            items.add(item("migrate", () -> ways.migrate(settings)));
             if (!isOpen) {
                 items.add(item("forget", () -> ways.forget(settings.name())));
             }

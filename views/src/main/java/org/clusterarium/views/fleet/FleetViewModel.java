@@ -24,6 +24,7 @@ import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.migration.MigrationViewModel;
 
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
 public final class FleetViewModel {
@@ -37,6 +38,7 @@ public final class FleetViewModel {
     private final ReadOnlyObjectWrapper<List<FleetRow>> rows = new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
     private final ObjectProperty<Optional<Notifications>> notifications = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<MigrationViewModel>> migration = new SimpleObjectProperty<>(Optional.empty());
     private long restMicros;
     private long shownMicros;
 
@@ -54,6 +56,11 @@ public final class FleetViewModel {
     /** Where notifications go; set by the application. */
     public ObjectProperty<Optional<Notifications>> notifications() {
         return notifications;
+    }
+
+    /** The migration from one deployment to another; set by the application. */
+    public ObjectProperty<Optional<MigrationViewModel>> migration() {
+        return migration;
     }
 
     /** The worst first. */
@@ -109,6 +116,7 @@ public final class FleetViewModel {
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
+        migration.get().ifPresent(page -> page.pulse(elapsedWallMicros));
         restMicros -= elapsedWallMicros;
         shownMicros += elapsedWallMicros;
 

@@ -1,15 +1,18 @@
 package org.clusterarium.views.operation;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.views.words.Messages;
 
 /** A slider from a crawl to full speed, in steps that people think in. */
-final class PaceControl extends HBox {
+public final class PaceControl extends HBox {
     private static final List<Long> STEPS =
             List.of(100L, 250L, 500L, 1_000L, 2_500L, 5_000L, 10_000L, 25_000L, 50_000L, 100_000L);
 
@@ -18,6 +21,14 @@ final class PaceControl extends HBox {
     private final OperationWords words;
     private Consumer<OperationPace> onChange = pace -> {};
     private boolean showing;
+
+    /** For other pages than those of operations. */
+    public PaceControl(Locale language) {
+        this(new OperationWords(Messages.of(PaceControl.class, "Operation", language), String::valueOf));
+        getStylesheets()
+                .add(Objects.requireNonNull(PaceControl.class.getResource("Operation.css"))
+                        .toExternalForm());
+    }
 
     PaceControl(OperationWords words) {
         this.words = words;
@@ -38,12 +49,12 @@ final class PaceControl extends HBox {
         slider.valueProperty().subscribe((before, after) -> changed());
     }
 
-    void setOnChange(Consumer<OperationPace> action) {
+    public void setOnChange(Consumer<OperationPace> action) {
         onChange = action;
     }
 
     /** Shows a pace without an event. */
-    void show(OperationPace pace) {
+    public void show(OperationPace pace) {
         if (slider.isValueChanging()) {
             return;
         }

@@ -32,6 +32,12 @@ record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements F
     }
 
     @Override
+    public void migrate(ConnectionSettings source) {
+        window.fleet().migration().get().ifPresent(page -> page.propose(source));
+        window.show(new Page.Migration());
+    }
+
+    @Override
     public void edit(ConnectionSettings settings) {
         dialogs.edit(settings);
     }

@@ -2,6 +2,11 @@ package org.clusterarium.views.shell;
 
 /** What the window shows below its top bar. */
 public sealed interface Page {
+    /** Whether the page is about several deployments, and hides the one that is watched. */
+    default boolean isAboutSeveral() {
+        return this instanceof All || this instanceof Migration;
+    }
+
     /** Nothing to watch yet: says what to do. */
     record Empty() implements Page {}
 
@@ -28,6 +33,9 @@ public sealed interface Page {
 
     /** All deployments, and how they are. */
     record All() implements Page {}
+
+    /** The migration from one deployment to another. */
+    record Migration() implements Page {}
 
     /** The deployment of the moment. */
     record Watching() implements Page {}

@@ -23,6 +23,7 @@ final class StateView extends StackPane {
             case Page.Loading loading -> loading(loading);
             case Page.Failure failure -> failure(failure);
             case Page.All all -> throw new IllegalArgumentException("See FleetView");
+            case Page.Migration migration -> throw new IllegalArgumentException("See MigrationView");
             case Page.Empty empty -> throw new IllegalArgumentException("The user chooses: see StartView");
             case Page.Watching watching -> throw new IllegalArgumentException("Not a state: " + watching);
         };

@@ -37,6 +37,7 @@ import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.migration.MigrationButton;
 import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -83,7 +84,10 @@ final class TopBarView extends HBox {
         label.setId("label-pill");
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        getChildren().addAll(fleet, picker, label, simulated, gap, mode);
+        MigrationButton migration =
+                new MigrationButton(window.fleet().migration(), () -> run.accept("migrate"), messages.locale());
+        subscriptions.add(migration::dispose);
+        getChildren().addAll(fleet, picker, label, simulated, gap, migration, mode);
         operate.setId("operate-menu");
         operate.getStyleClass().add("operate-menu");
         operate.setGraphic(new FontIcon("mdi2w-wrench-outline"));
@@ -220,7 +224,7 @@ final class TopBarView extends HBox {
 
     /** What concerns the deployment shown is hidden on the page of all deployments. */
     private void appear(Region part, boolean isNeeded) {
-        Parts.show(part, isNeeded && !(window.page().get() instanceof Page.All));
+        Parts.show(part, isNeeded && !window.page().get().isAboutSeveral());
     }
 
     private void updatePicker() {
@@ -246,6 +250,11 @@ final class TopBarView extends HBox {
                 item(messages.get("picker.connect", saved.name(), labelOf(saved)), () -> dialogs.openSaved(saved))));
         items.add(item(messages.get("picker.new"), dialogs::openNew));
         items.add(item(messages.get("picker.create"), dialogs::openToCreate));
+        window.fleet()
+                .migration()
+                .get()
+                .ifPresent(any ->
+                        items.add(item(messages.get("action.migrate"), () -> window.show(new Page.Migration()))));
         if (window.labs().get().isPresent()) {
             items.add(item(messages.get("action.newLab"), dialogs::openNewLab));
             items.add(item(

@@ -165,6 +165,13 @@ final class WindowActions {
         registry.add("connect", "Shortcut+N", offered, dialogs::openNew);
         registry.add("notifications", "", offered, dialogs::openNotifications);
         registry.add("createCluster", "", offered, dialogs::openToCreate);
+        registry.add(
+                "migrate",
+                "",
+                () -> window.fleet().migration().get().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(messages.get("obstacle.noConnections")),
+                () -> window.show(new Page.Migration()));
         registry.add("switchMode", "", connected, dialogs::toggleMode);
         registry.add("disconnect", "", connected, dialogs::disconnect);
     }

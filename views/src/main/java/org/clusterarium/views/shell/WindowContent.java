@@ -17,6 +17,7 @@ import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.fleet.FleetView;
 import org.clusterarium.views.lesson.LessonView;
+import org.clusterarium.views.migration.MigrationView;
 import org.clusterarium.views.operation.ConfirmView;
 import org.clusterarium.views.operation.DragGhost;
 import org.clusterarium.views.operation.OperationStrip;
@@ -47,6 +48,7 @@ final class WindowContent extends StackPane {
     private Optional<LessonView> lesson = Optional.empty();
     private Optional<PresentationFoot> foot = Optional.empty();
     private Optional<FleetView> fleet = Optional.empty();
+    private Optional<MigrationView> migration = Optional.empty();
     private final List<Subscription> subscriptions = new ArrayList<>();
     private @Nullable DeploymentView deployment;
 
@@ -194,7 +196,7 @@ final class WindowContent extends StackPane {
 
     /** Whether the page changes only when servers tell something new. */
     boolean standsStill() {
-        return window.page().get() instanceof Page.All || deployment != null && deployment.standsStill();
+        return window.page().get().isAboutSeveral() || deployment != null && deployment.standsStill();
     }
 
     void draw() {
@@ -225,6 +227,7 @@ final class WindowContent extends StackPane {
         ghost.dispose();
         lesson.ifPresent(LessonView::dispose);
         fleet.ifPresent(FleetView::dispose);
+        migration.ifPresent(MigrationView::dispose);
         if (deployment != null) {
             deployment.dispose();
         }
@@ -233,6 +236,12 @@ final class WindowContent extends StackPane {
     private void showPage(Page page) {
         fleet.ifPresent(FleetView::dispose);
         fleet = Optional.empty();
+        migration.ifPresent(MigrationView::dispose);
+        migration = window.fleet()
+                .migration()
+                .get()
+                .filter(any -> page instanceof Page.Migration)
+                .map(model -> new MigrationView(model, dialogs::openNew, messages.locale()));
         body.getChildren()
                 .setAll(
                         switch (page) {
@@ -243,10 +252,12 @@ final class WindowContent extends StackPane {
                                 fleet = Optional.of(made);
                                 yield made;
                             }
+                            case Page.Migration shown -> migration.orElseThrow();
                             case Page.Empty empty -> new StartView(window, messages, dialogs);
                             default -> new StateView(page, messages);
                         });
         fleet.ifPresent(FleetView::takeFocus);
+        migration.ifPresent(MigrationView::takeFocus);
     }
 
     private void showLesson(BorderPane page, boolean isBeside) {
@@ -267,7 +278,7 @@ final class WindowContent extends StackPane {
     private final class Reach implements WindowActions.Reach {
         @Override
         public void select(String name) {
-            if (window.page().get() instanceof Page.All) {
+            if (window.page().get().isAboutSeveral()) {
                 window.show(new Page.Watching());
             }
             deployment().selectTab(name);

@@ -125,7 +125,8 @@ public final class WindowView extends StackPane {
                 .deployment()
                 .get()
                 // behind the page of all deployments, servers are asked as little as all others
-                .filter(shown -> shown.remote().isEmpty() || !(window.page().get() instanceof Page.All))
+                .filter(shown ->
+                        shown.remote().isEmpty() || !window.page().get().isAboutSeveral())
                 .ifPresent(shown -> shown.untouched(driver.isCalm()));
         pulse(Math.min(elapsedNanos / NANOS_PER_MICRO, LONGEST_FRAME_MICROS));
         // time goes on in a window that is minimised, but its pictures are invisible

@@ -1,0 +1,200 @@
+package org.clusterarium.app.window;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.clusterarium.app.console.HeldSide;
+import org.clusterarium.app.console.RemoteAccess;
+import org.clusterarium.app.console.SafeStop;
+import org.clusterarium.app.migration.MigrationDesk;
+import org.clusterarium.app.migration.Side;
+import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.migration.Migration;
+import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.Migrations;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.UnusableSideException;
+import org.clusterarium.model.text.Failures;
+
+/** The migrations of the window. They have connections of their own, so a deployment that the window shows stays in its mode. */
+final class WindowMigrations implements Migrations, AutoCloseable {
+    /** A switch is brought to its end first, and the user's command may take 30 s. */
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+    private final RemoteAccess access;
+    private final RemoteConnections connections;
+    private final Set<OpenSides> open = ConcurrentHashMap.newKeySet();
+
+    WindowMigrations(RemoteAccess access, RemoteConnections connections) {
+        this.access = access;
+        this.connections = connections;
+    }
+
+    @Override
+    public List<ConnectionSettings> connections() {
+        return connections.saved();
+    }
+
+    @Override
+    public CompletionStage<List<MigrationRecord>> unfinished() {
+        return CompletableFuture.supplyAsync(
+                () -> MigrationDesk.unfinished(access.migrations()), Thread::startVirtualThread);
+    }
+
+    @Override
+    public Sides open(End source, End target) {
+        OpenSides sides = new OpenSides(new Way(source), new Way(target));
+        open.add(sides);
+        return sides;
+    }
+
+    /** Stops all migrations, and waits for those that run. */
+    @Override
+    public void close() {
+        List<OpenSides> all = List.copyOf(open);
+        all.forEach(OpenSides::close);
+        all.stream()
+                .filter(sides -> sides.wasStarted)
+                .forEach(sides -> sides.closed
+                        .completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                        .join());
+    }
+
+    /** The connection to one side. */
+    private final class Way {
+        private final ConnectionSettings settings;
+        private final CompletableFuture<Secrets> secrets;
+        private final HeldSide held;
+
+        Way(End end) {
+            settings = end.connection();
+            secrets = connections.secretsInUse(settings).toCompletableFuture();
+            held = new HeldSide(access, end, secrets);
+        }
+
+        /** Blocks. */
+        Side side() {
+            return held.side()
+                    .exceptionally(failure -> {
+                        throw explained(failure);
+                    })
+                    .join();
+        }
+
+        /** The command line tells troubles in English and with its options. A trial finds them as facts. */
+        private UnusableSideException explained(Throwable failure) {
+            if (Failures.cause(failure) instanceof UnusableSideException known
+                    && !known.masters().isEmpty()) {
+                return known;
+            }
+            ConnectReport report = connections
+                    .test(settings, secrets.join())
+                    .toCompletableFuture()
+                    .join();
+            return new UnusableSideException(
+                    settings.name(),
+                    Failures.message(failure),
+                    report.usable()
+                            ? List.of()
+                            : report.seeds().stream()
+                                    .flatMap(seed -> seed.trouble().stream())
+                                    .toList(),
+                    List.of());
+        }
+    }
+
+    /** Does one thing after the other. */
+    private final class OpenSides implements Sides {
+        private final ExecutorService work =
+                Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+        private final CompletableFuture<Void> closed = new CompletableFuture<>();
+        private final Way source;
+        private final Way target;
+        private volatile Optional<Migration> running = Optional.empty();
+        private volatile boolean wasStarted;
+
+        OpenSides(Way source, Way target) {
+            this.source = source;
+            this.target = target;
+        }
+
+        /** A desk reads the record once, and each switch changes the record. */
+        private MigrationDesk desk() {
+            return new MigrationDesk(access.migrations(), source.side(), target.side());
+        }
+
+        private synchronized <T> CompletableFuture<T> later(Supplier<T> task) {
+            return work.isShutdown() ? new CompletableFuture<>() : CompletableFuture.supplyAsync(task, work);
+        }
+
+        @Override
+        public CompletionStage<Outlook> look() {
+            return later(() -> {
+                MigrationDesk desk = desk();
+                return new Outlook(desk.preview(), desk.earlier());
+            });
+        }
+
+        @Override
+        public CompletionStage<Migration> start(Set<Notice.Kind> accepted, long keysPerSecond) {
+            wasStarted = true;
+            return later(() -> {
+                stop();
+                MigrationDesk desk = desk();
+                Migration migration = desk.start(desk.preview(), accepted, keysPerSecond);
+                running = Optional.of(migration);
+                SafeStop onSignal = new SafeStop(
+                        migration::stop, "The migration did not stop in time. Nothing is lost: you can resume it.");
+                migration.ended().whenComplete((done, failure) -> onSignal.close());
+                return migration;
+            });
+        }
+
+        @Override
+        public CompletionStage<List<Notice>> finish(boolean reopens) {
+            wasStarted = true;
+            return later(() -> {
+                stop();
+                return desk().finish(reopens);
+            });
+        }
+
+        /** Blocks. The status of a migration tells its failure. */
+        private void stop() {
+            running.ifPresent(migration -> {
+                migration.stop();
+                migration
+                        .ended()
+                        .handle((done, failure) -> true)
+                        .toCompletableFuture()
+                        .join();
+            });
+        }
+
+        @Override
+        public synchronized void close() {
+            if (work.isShutdown()) {
+                return;
+            }
+            running.ifPresent(Migration::stop);
+            work.execute(() -> {
+                stop();
+                source.held.close();
+                target.held.close();
+                open.remove(this);
+                closed.complete(null);
+            });
+            work.shutdown();
+        }
+    }
+}

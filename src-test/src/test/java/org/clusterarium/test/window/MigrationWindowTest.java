@@ -1,0 +1,245 @@
+package org.clusterarium.test.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.Parent;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.input.KeyCode;
+import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.FreePorts;
+import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.Tools;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A migration between two real servers, of which the first is production and has a password. */
+class MigrationWindowTest {
+    private static final String PASSWORD = "only-typed";
+    private static final String DIRECTIVES = "enable-debug-command yes\nrepl-diskless-sync-delay 0\n";
+
+    @TempDir
+    private Path folder;
+
+    private ServerProcess old;
+    private ServerProcess fresh;
+    private ConnectedWindow window;
+    private boolean isInspected;
+
+    @BeforeEach
+    void start() throws IOException {
+        Tools.need("redis-server");
+        Tools.need("redis-cli");
+        int port = FreePorts.next(2);
+        old = ServerProcess.launch(
+                Kind.REDIS_SERVER, port, folder, DIRECTIVES + "requirepass " + PASSWORD + "\n", PASSWORD);
+        fresh = ServerProcess.launch(Kind.REDIS_SERVER, port + 1, folder, DIRECTIVES, "");
+        old.awaitAnswer();
+        fresh.awaitAnswer();
+        old.cli("DEBUG", "POPULATE", "2000");
+        fresh.cli("SET", "leftover", "1");
+        open();
+    }
+
+    private void open() {
+        window = new ConnectedWindow(folder);
+        connect(ConnectionSettings.to("new", List.of(NodeAddress.of("127.0.0.1", fresh.port()))), Secrets.NONE);
+        connect(
+                ConnectionSettings.to("old", List.of(NodeAddress.of("127.0.0.1", old.port())))
+                        .withLabel(ConnectionLabel.PROD),
+                Secrets.typed(PASSWORD, ""));
+        window.press("migrate");
+    }
+
+    private Connections connections() {
+        return window.get(() -> window.window().connections().get().orElseThrow());
+    }
+
+    private void connect(ConnectionSettings settings, Secrets secrets) {
+        connections().open(settings, secrets, true);
+        Await.until(
+                settings.name() + " is shown",
+                60,
+                () -> window.get(() -> window.window().deployments().stream()
+                        .anyMatch(open -> open.name().equals(settings.name()))));
+    }
+
+    @AfterEach
+    void end() {
+        if (window != null) {
+            // the keychain of a developer must not keep the password
+            connections().forget("old");
+            window.close();
+            old.close();
+            fresh.close();
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void eachStepIsReadableInBothLanguages() {
+        isInspected = true;
+        itCopiesSwitchesResumesAfterARestartAndSwitchesBack();
+    }
+
+    @Test
+    @Tag("nightly")
+    void itSaysWhatASideLacks() throws Exception {
+        isInspected = true;
+        int port = FreePorts.next(1);
+        connect(ConnectionSettings.to("watchers", List.of(NodeAddress.of("127.0.0.1", port))), Secrets.NONE);
+        window.press("migrate");
+        choose("source", "watchers");
+        choose("target", "old");
+        window.type("migration-target-name", "old");
+        press("preview");
+        window.awaitText("migration-problem", "cannot use watchers");
+        inspect("unreachable");
+
+        Path file = Files.writeString(folder.resolve("sentinel.conf"), """
+                port %d
+                bind 127.0.0.1
+                sentinel monitor carts 127.0.0.1 %d 1
+                sentinel monitor users 127.0.0.1 %d 1
+                """.formatted(port, fresh.port(), old.port()));
+        Process sentinel = new ProcessBuilder(Kind.REDIS_SERVER.command().getFirst(), file.toString(), "--sentinel")
+                .redirectOutput(folder.resolve("sentinel.log").toFile())
+                .start();
+        try {
+            Await.until(
+                    "the Sentinel answers",
+                    60,
+                    () -> ServerProcess.run(List.of(Kind.REDIS_SERVER.cli(), "-p", "" + port, "PING"), "")
+                            .equals("PONG"));
+            press("preview");
+            window.awaitText("migration-problem", "watch several masters");
+            choose("source-master", "carts");
+            inspect("masters");
+            press("preview");
+            window.awaitText("migration-panel-risks", "old is not empty");
+            window.awaitText("migration-lines", "1 key,");
+            window.key(KeyCode.ESCAPE);
+            awaitState("Migrate to another deployment");
+        } finally {
+            sentinel.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void itCopiesSwitchesResumesAfterARestartAndSwitchesBack() {
+        begin();
+        old.cli("SET", "early", "1");
+        fresh.cli("SET", "key:7", "damaged");
+        press("compare");
+        window.awaitText("migration-differences", "Key key:7 of database 0 had another value");
+        awaitState("Ready to switch");
+        inspect("running");
+
+        Path note = folder.resolve("redirected");
+        press("plan-switch");
+        window.type("migration-redirect", "echo $CLUSTERARIUM_TO > '" + note + "'");
+        inspect("switch");
+        press("switch");
+        window.awaitText("migration-switched", "Switched to new");
+        window.awaitText("migration-right", "Applications use it");
+        assertThat(note).content().isEqualToIgnoringNewLines("new");
+        assertThat(fresh.cli("MGET", "early", "key:7", "leftover").lines()).containsExactly("1", "value:7");
+        assertThat(old.cli("SET", "refused", "1")).contains("NOPERM");
+        awaitState("Ready to switch");
+
+        window.close();
+        fresh.cli("SET", "late", "2");
+        open();
+        window.awaitText("migration-unfinished", "From new to old.");
+        press("open");
+        window.type("migration-target-name", "old");
+        inspect("choice");
+        press("preview");
+        awaitState("Resume the migration from new to old?");
+        press("start");
+        window.awaitText("migration-plan-switch", "Switch back");
+        press("plan-switch");
+        press("switch");
+        window.awaitText("migration-switched", "Switched to old");
+        assertThat(old.cli("INCR", "late")).isEqualTo("3");
+        Await.until("new follows old", 60, () -> fresh.cli("GET", "late").equals("3"));
+
+        finish();
+    }
+
+    private void begin() {
+        choose("source", "old");
+        choose("target", "new");
+        assertThat(isDisabled("preview")).as("without the name of production").isTrue();
+        window.type("migration-source-name", "old");
+        window.key(KeyCode.ENTER);
+        window.awaitText("migration-panel-risks", "new is not empty");
+        assertThat(isDisabled("start")).as("without the tick").isTrue();
+        inspect("preview");
+        press("accept-TARGET_NOT_EMPTY");
+        press("start");
+        awaitState("Ready to switch");
+    }
+
+    private void finish() {
+        press("stop");
+        awaitState("Stopped");
+        inspect("stopped");
+        press("resume");
+        press("start");
+        awaitState("Ready to switch");
+        window.awaitText("migration-button", "following");
+        press("ask-finish");
+        press("reopen");
+        inspect("finish");
+        press("finish");
+        awaitState("is finished");
+        assertThat(List.of(old.cli("DBSIZE"), fresh.cli("DBSIZE"))).containsOnly("2002");
+        assertThat(fresh.cli("SET", "open", "1")).isEqualTo("OK");
+        assertThat(folder.resolve("migrations")).isEmptyDirectory();
+    }
+
+    private void awaitState(String part) {
+        window.awaitText("migration-state", part);
+    }
+
+    private void choose(String side, String name) {
+        ChoiceBox<?> box = (ChoiceBox<?>) window.node("migration-" + side);
+        window.onFx(() -> box.getSelectionModel().select(box.getItems().indexOf(name)));
+    }
+
+    private boolean isDisabled(String name) {
+        var control = window.node("migration-" + name);
+        return window.get(control::isDisabled);
+    }
+
+    private void press(String name) {
+        Await.until(name + " can be used", 60, () -> !isDisabled(name));
+        window.onFx(((ButtonBase) window.node("migration-" + name))::fire);
+    }
+
+    /** In English and dark, then in Chinese and light. A change of the language must lose nothing. */
+    private void inspect(String step) {
+        for (String language : isInspected ? List.of("en", "zh") : List.<String>of()) {
+            window.picture("migration-" + step + "-" + language);
+            Parent page = (Parent) window.node("migration");
+            assertThat(window.get(() -> SilentControls.in(page))).isEmpty();
+            assertThat(window.get(() -> CutTexts.in(page))).isEmpty();
+            window.press("language");
+            window.press("theme");
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package org.clusterarium.views.migration;
+
+import static org.clusterarium.views.migration.PageParts.headline;
+import static org.clusterarium.views.migration.PageParts.named;
+import static org.clusterarium.views.migration.PageParts.paragraph;
+import static org.clusterarium.views.migration.PageParts.row;
+
+import java.util.Locale;
+import java.util.Objects;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ProgressIndicator;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.migration.Awaited.Work;
+import org.clusterarium.views.migration.MigrationViewModel.Choice;
+import org.clusterarium.views.migration.MigrationViewModel.Finished;
+import org.clusterarium.views.migration.MigrationViewModel.Finishing;
+import org.clusterarium.views.migration.MigrationViewModel.Preview;
+import org.clusterarium.views.migration.MigrationViewModel.Running;
+import org.clusterarium.views.migration.MigrationViewModel.Step;
+import org.clusterarium.views.page.CopyableText;
+
+/** The page of a migration. The migration goes on while the window shows another page. Esc goes one step back. */
+public final class MigrationView extends ScrollPane {
+    private final MigrationViewModel model;
+    private final PageParts parts;
+    private final Runnable connectNew;
+    private final StackPane place = new StackPane();
+    private final Subscription steps;
+
+    /** @param connectNew opens the dialog for a new connection */
+    public MigrationView(MigrationViewModel model, Runnable connectNew, Locale language) {
+        this.model = model;
+        this.connectNew = connectNew;
+        parts = new PageParts(language);
+        setId("migration");
+        getStyleClass().add("migration");
+        getStylesheets()
+                .add(Objects.requireNonNull(MigrationView.class.getResource("Migration.css"))
+                        .toExternalForm());
+        setFitToWidth(true);
+        setHbarPolicy(ScrollBarPolicy.NEVER);
+        place.getStyleClass().addAll("migration-place", "whole-page");
+        setContent(place);
+        addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                model.back();
+                event.consume();
+            }
+        });
+        model.refresh();
+        steps = model.step().subscribe(this::show);
+    }
+
+    /** The focus goes to the step, and not to a button: a key that is held down must not start anything. */
+    public void takeFocus() {
+        place.getChildren().forEach(Node::requestFocus);
+    }
+
+    /** Ends the updates. */
+    public void dispose() {
+        steps.unsubscribe();
+        parts.release();
+    }
+
+    private void show(Step step) {
+        parts.release();
+        Node activity = activity();
+        VBox pane = switch (step) {
+            case Choice first -> new ChoicePane(model, parts, activity, connectNew);
+            case Preview shown -> new PreviewPane(model, shown, parts, activity);
+            case Running(RunningMigrationViewModel migration) -> new RunningPane(model, migration, parts, activity);
+            case Finishing asked -> finishing(asked, activity);
+            case Finished done -> finished(done);
+        };
+        pane.getStyleClass().add("migration-step");
+        pane.accessibleTextProperty().bind(((Label) pane.getChildren().getFirst()).textProperty());
+        place.getChildren().setAll(pane);
+        setVvalue(0);
+        takeFocus();
+    }
+
+    /** What the page waits for, or why that failed. */
+    private Node activity() {
+        ProgressIndicator spinner = new ProgressIndicator();
+        Spoken.name(spinner, parts.texts.get("work"));
+        Label doing = new Label();
+        Button cancel = parts.button("cancel", model::back);
+        Node waiting = row(spinner, doing, cancel);
+        Label problem = named("problem", PageParts.signed("", Tone.DANGER));
+        VBox activity = PageParts.column("migration-lines", waiting, problem);
+        Runnable update = () -> {
+            Work work = model.awaited().work().get();
+            doing.setText(work == Work.NONE ? "" : parts.texts.get("work." + work));
+            problem.setText(model.awaited().problem().get().map(parts::problem).orElse(""));
+            Parts.show(cancel, work == Work.LOOK);
+            Parts.show(waiting, work != Work.NONE);
+            Parts.show(problem, !problem.getText().isEmpty());
+            Parts.show(activity, waiting.isVisible() || problem.isVisible());
+        };
+        parts.keep(model.awaited().work().subscribe(any -> update.run()));
+        parts.keep(model.awaited().problem().subscribe(any -> update.run()));
+        // the button that was pressed is disabled now, and Esc must still reach this page
+        parts.keep(model.awaited().work().subscribe((before, work) -> {
+            if (work != Work.NONE) {
+                takeFocus();
+            }
+        }));
+        return activity;
+    }
+
+    private VBox finishing(Finishing asked, Node activity) {
+        CheckBox reopen = PageParts.check("reopen", parts.texts.get("finish.reopen", asked.to()));
+        reopen.selectedProperty().bindBidirectional(model.reopens());
+        Parts.show(reopen, asked.canReopen());
+        Node buttons = row(parts.button("back", model::back), parts.button("finish", model::finish, "danger"));
+        parts.keep(model.awaited().work().subscribe(work -> buttons.setDisable(work != Work.NONE)));
+        return new VBox(
+                headline(parts.texts.get("finish.title")),
+                paragraph(parts.texts.get("finish.text", asked.from(), asked.to())),
+                reopen,
+                buttons,
+                activity);
+    }
+
+    private VBox finished(Finished done) {
+        VBox pane = new VBox(headline(parts.texts.get("finished.title")), paragraph(parts.texts.get("finished.text")));
+        done.notes().forEach(note -> {
+            CopyableText text = new CopyableText(parts.words.of(note));
+            Spoken.name(text, parts.texts.get("notes"));
+            pane.getChildren().add(parts.panel("notes", text));
+        });
+        pane.getChildren().add(row(parts.button("leave", model::back)));
+        return pane;
+    }
+}

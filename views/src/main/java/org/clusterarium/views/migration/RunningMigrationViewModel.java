@@ -1,0 +1,256 @@
+package org.clusterarium.views.migration;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.util.Subscription;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Migration;
+import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.MigrationStatus.Phase;
+import org.clusterarium.model.migration.Migrations;
+import org.clusterarium.model.operation.OperationPace;
+
+/** A migration that was started, and its switches. Belongs to the window's thread. */
+final class RunningMigrationViewModel {
+    private static final long PACE_MICROS = 500_000;
+    private static final long SECOND_MICROS = 1_000_000;
+    /** The number of keys is an estimate, so a bar is full only when its phase is over. */
+    private static final double ALMOST = 0.99;
+
+    /**
+     * What is computed from several statuses.
+     *
+     * @param copied 0 … 1
+     * @param compared 0 … 1
+     */
+    record Figures(double copied, double compared, long bytesPerSecond) {}
+
+    /** What the user has asked for, and the migration has not done yet. */
+    enum Wish {
+        NONE,
+        SWITCH,
+        STOP
+    }
+
+    private final Migration migration;
+    private final Migrations.Sides sides;
+    private final List<Inventory> inventories;
+    private final Awaited awaited;
+    private final ReadOnlyObjectWrapper<MigrationStatus> status;
+    private final ObjectProperty<Figures> figures = new SimpleObjectProperty<>(new Figures(0, 0, 0));
+    private final ObjectProperty<Wish> wish = new SimpleObjectProperty<>(Wish.NONE);
+    private final ReadOnlyObjectWrapper<Optional<MigrationPreview>> plan =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final StringProperty redirect = new SimpleStringProperty("");
+    private final BooleanProperty areWritesStopped = new SimpleBooleanProperty();
+    /** By the side to which they lead. The command of one direction must never run for the other. */
+    private final Map<String, String> redirects = new HashMap<>();
+
+    private long sinceReadMicros;
+    private long sinceRateMicros;
+    private long bytesBefore;
+
+    RunningMigrationViewModel(Migration migration, Migrations.Sides sides, MigrationPreview preview, Awaited awaited) {
+        this.migration = migration;
+        this.sides = sides;
+        this.inventories = List.of(preview.from(), preview.to());
+        this.awaited = awaited;
+        status = new ReadOnlyObjectWrapper<>(migration.status());
+        read();
+        awaited.whenDone(migration.ended(), done -> read(), failure -> read());
+    }
+
+    void pulse(long elapsedWallMicros) {
+        sinceReadMicros += elapsedWallMicros;
+        sinceRateMicros += elapsedWallMicros;
+        if (sinceReadMicros >= PACE_MICROS) {
+            read();
+        }
+    }
+
+    private void read() {
+        sinceReadMicros = 0;
+        MigrationStatus now = migration.status();
+        Figures before = figures.get();
+        long rate = before.bytesPerSecond();
+        if (sinceRateMicros >= SECOND_MICROS) {
+            rate = (now.writtenBytes() - bytesBefore) * SECOND_MICROS / sinceRateMicros;
+            bytesBefore = now.writtenBytes();
+            sinceRateMicros = 0;
+        }
+        status.set(now);
+        figures.set(
+                switch (now.phase()) {
+                    case COPYING -> new Figures(share(now.copiedKeys(), now), 0, rate);
+                    case COMPARING -> new Figures(1, share(now.comparison().keys(), now), rate);
+                    case FOLLOWING -> new Figures(1, 1, rate);
+                    case CONNECTING, SWITCHING, PAUSED -> new Figures(before.copied(), before.compared(), rate);
+                    case STOPPED, FAILED -> new Figures(before.copied(), before.compared(), 0);
+                });
+        if (hasEnded()) {
+            wish.set(Wish.NONE);
+            plan.set(Optional.empty());
+        }
+    }
+
+    private static double share(long keys, MigrationStatus now) {
+        return Math.min(ALMOST, keys / (double) Math.max(1, now.sourceKeys()));
+    }
+
+    /** Calls back at once, and after each change. */
+    Subscription subscribe(Runnable changed) {
+        return Subscription.combine(
+                status.subscribe(any -> changed.run()),
+                figures.subscribe(any -> changed.run()),
+                wish.subscribe(any -> changed.run()),
+                plan.subscribe(any -> changed.run()),
+                awaited.work().subscribe(any -> changed.run()));
+    }
+
+    ReadOnlyObjectProperty<MigrationStatus> status() {
+        return status.getReadOnlyProperty();
+    }
+
+    Figures figures() {
+        return figures.get();
+    }
+
+    Wish wish() {
+        return wish.get();
+    }
+
+    /** Both sides as they were at the start. They keep their order after a switch. */
+    List<Inventory> inventories() {
+        return inventories;
+    }
+
+    boolean hasEnded() {
+        return status.get().phase() == Phase.STOPPED || status.get().phase() == Phase.FAILED;
+    }
+
+    boolean isPaused() {
+        return status.get().phase() == Phase.PAUSED;
+    }
+
+    /** Whether a switch is asked for or under way. */
+    boolean isSwitching() {
+        return wish.get() == Wish.SWITCH || status.get().phase() == Phase.SWITCHING;
+    }
+
+    /** Whether the next switch leads to where the applications were at first. */
+    boolean isWayBack() {
+        return status.get().switches() % 2 == 1;
+    }
+
+    boolean canPause() {
+        return !hasEnded() && wish.get() == Wish.NONE;
+    }
+
+    void togglePause() {
+        if (canPause()) {
+            migration.pause(!isPaused());
+            read();
+        }
+    }
+
+    void limit(OperationPace pace) {
+        migration.limit(pace.keysPerSecond());
+    }
+
+    boolean canCompare() {
+        return status.get().phase() == Phase.FOLLOWING && wish.get() == Wish.NONE;
+    }
+
+    void compare() {
+        migration.compare();
+        read();
+    }
+
+    void stop() {
+        wish.set(Wish.STOP);
+        plan.set(Optional.empty());
+        migration.stop();
+        read();
+    }
+
+    boolean canPlanSwitch() {
+        return canPause() && !isPaused() && awaited.isIdle();
+    }
+
+    /** Looks at both sides again, because rights and users may have changed since the start. */
+    void planSwitch() {
+        if (canPlanSwitch()) {
+            awaited.await(
+                    Awaited.Work.LOOK,
+                    sides.look(),
+                    outlook -> {
+                        redirect.set(
+                                redirects.getOrDefault(outlook.preview().to().name(), ""));
+                        areWritesStopped.set(false);
+                        plan.set(Optional.of(outlook.preview()).filter(any -> canPause()));
+                    },
+                    failure -> {});
+        }
+    }
+
+    /** The switch that waits for the user's answer. */
+    ReadOnlyObjectProperty<Optional<MigrationPreview>> plan() {
+        return plan.getReadOnlyProperty();
+    }
+
+    /** The shell command that sends the applications to the other side; empty for none. */
+    StringProperty redirect() {
+        return redirect;
+    }
+
+    BooleanProperty areWritesStopped() {
+        return areWritesStopped;
+    }
+
+    boolean canSwitch() {
+        return canPlanSwitch()
+                && plan.get()
+                        .filter(shown -> shown.switchRisk().isEmpty() || areWritesStopped.get())
+                        .isPresent();
+    }
+
+    void cancelSwitch() {
+        plan.set(Optional.empty());
+    }
+
+    void switchOver() {
+        if (!canSwitch()) {
+            return;
+        }
+        String command = redirect.get().strip();
+        redirects.put(plan.get().orElseThrow().to().name(), command);
+        wish.set(Wish.SWITCH);
+        plan.set(Optional.empty());
+        awaited.whenDone(migration.switchOver(command, areWritesStopped.get()), done -> switched(), failure -> {
+            switched();
+            // the status tells why a migration has failed
+            if (!(failure instanceof CancellationException) && status.get().phase() != Phase.FAILED) {
+                awaited.fail(failure);
+            }
+        });
+    }
+
+    private void switched() {
+        read();
+        if (wish.get() == Wish.SWITCH) {
+            wish.set(Wish.NONE);
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package org.clusterarium.views.migration;
+
+import static org.clusterarium.views.migration.PageParts.column;
+import static org.clusterarium.views.migration.PageParts.named;
+import static org.clusterarium.views.migration.PageParts.paragraph;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Pill;
+import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
+import org.clusterarium.views.migration.RunningMigrationViewModel.Wish;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** The migration while it runs, and after it has stopped. */
+final class RunningPane extends VBox {
+    private static final int MOST_NOTES = 20;
+
+    private final RunningMigrationViewModel model;
+    private final PageParts parts;
+    private final Button toSwitch;
+    private Optional<SwitchPane> plan = Optional.empty();
+
+    /** @param activity tells what the page waits for */
+    RunningPane(MigrationViewModel page, RunningMigrationViewModel model, PageParts parts, Node activity) {
+        this.model = model;
+        this.parts = parts;
+        toSwitch = parts.button("plan-switch", model::planSwitch);
+        Label state = PageParts.headline("");
+        state.getStyleClass().add("migration-state");
+        parts.keep(model.status().map(parts.words::state).subscribe(state::setText));
+        getChildren()
+                .setAll(
+                        state,
+                        buttons(page),
+                        activity,
+                        news(),
+                        planPlace(),
+                        sides(),
+                        figures(),
+                        differences(),
+                        notes());
+    }
+
+    private MigrationStatus status() {
+        return model.status().get();
+    }
+
+    private Node buttons(MigrationViewModel page) {
+        Button pause = parts.button("pause", model::togglePause);
+        Button compare = parts.button("compare", model::compare);
+        Button stop = parts.button("stop", model::stop);
+        Button resume = parts.button("resume", page::resume, "accent");
+        Button finish = parts.button("ask-finish", page::askToFinish);
+        Button leave = parts.button("leave", page::leave);
+        Node pace = parts.pace(page.pace());
+        parts.keep(model.subscribe(() -> {
+            List.of(pause, compare, toSwitch, stop, pace).forEach(part -> Parts.show(part, !model.hasEnded()));
+            List.of(resume, leave).forEach(part -> Parts.show(part, model.hasEnded()));
+            List.of(resume, leave)
+                    .forEach(part -> part.setDisable(!page.awaited().isIdle()));
+            pause.setText(parts.texts.get(model.isPaused() ? "button.continue" : "button.pause"));
+            pause.setDisable(!model.canPause());
+            compare.setDisable(!model.canCompare());
+            toSwitch.setText(parts.texts.get(model.isWayBack() ? "button.plan-switch.back" : "button.plan-switch"));
+            toSwitch.setDisable(!model.canPlanSwitch() || model.plan().get().isPresent());
+            stop.setDisable(model.wish() == Wish.STOP);
+            finish.setDisable(model.isSwitching() || !page.awaited().isIdle());
+        }));
+        return PageParts.row(pause, compare, toSwitch, stop, resume, finish, leave, pace);
+    }
+
+    /** What it waits for, why it has failed, and the last switch. */
+    private Node news() {
+        Label wish = named("wish", PageParts.signed("", Tone.INFO));
+        Label switched = named("switched", PageParts.signed("", Tone.OK));
+        VBox trouble = named("trouble", column("migration-lines"));
+        VBox news = column("migration-lines", trouble, wish, switched);
+        parts.keep(model.status()
+                .map(MigrationStatus::trouble)
+                .subscribe(now -> trouble.getChildren()
+                        .setAll(now.map(parts::notice).stream().toList())));
+        parts.keep(model.subscribe(() -> {
+            wish.setText(model.wish() == Wish.NONE ? "" : parts.texts.get("wish." + model.wish()));
+            switched.setText(status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
+            List.of(wish, switched)
+                    .forEach(line -> Parts.show(line, !line.getText().isEmpty()));
+            Parts.show(trouble, status().trouble().isPresent());
+            Parts.show(news, news.getChildren().stream().anyMatch(Node::isVisible));
+        }));
+        return news;
+    }
+
+    private Node planPlace() {
+        VBox place = new VBox();
+        parts.keep(model.plan().subscribe(shown -> {
+            if (place.isFocusWithin()) {
+                requestFocus();
+            }
+            plan.ifPresent(SwitchPane::dispose);
+            plan = shown.map(preview -> new SwitchPane(model, preview, parts));
+            place.getChildren().setAll(plan.stream().toList());
+            Parts.show(place, plan.isPresent());
+            plan.ifPresent(SwitchPane::takeFocus);
+        }));
+        parts.keep(() -> plan.ifPresent(SwitchPane::dispose));
+        return place;
+    }
+
+    private Node sides() {
+        Inventory left = model.inventories().getFirst();
+        FontIcon arrow = new FontIcon("mdi2a-arrow-right-bold");
+        parts.keep(model.status().subscribe(now -> {
+            arrow.setRotate(now.from().equals(left.name()) ? 0 : 180);
+            arrow.setVisible(!model.hasEnded());
+        }));
+        HBox sides = new HBox(
+                side("left", left), arrow, side("right", model.inventories().getLast()));
+        sides.getStyleClass().add("migration-sides");
+        return sides;
+    }
+
+    private Node side(String id, Inventory side) {
+        Pill role = new Pill("", Tone.MUTED);
+        parts.keep(model.status().subscribe(now -> {
+            boolean isUsed = now.from().equals(side.name());
+            role.setText(parts.texts.get(isUsed ? "role.used" : model.hasEnded() ? "role.behind" : "role.follows"));
+            role.setTone(isUsed ? Tone.OK : model.hasEnded() ? Tone.WARN : Tone.MUTED);
+        }));
+        VBox card = column("panel", paragraph(side.name(), "migration-figure"), paragraph(side.products()), role);
+        card.getStyleClass().add("migration-half");
+        HBox.setHgrow(card, Priority.ALWAYS);
+        return named(id, card);
+    }
+
+    private Node figures() {
+        HBox row = new HBox(
+                bar("copied", Figures::copied, MigrationStatus::copiedKeys),
+                bar("compared", Figures::compared, now -> now.comparison().keys()),
+                figure(
+                        "rate",
+                        now -> parts.quantities.bytes(model.figures().bytesPerSecond()) + "/s",
+                        detail(now -> parts.texts.get("rate.detail", parts.quantities.bytes(now.writtenBytes())))),
+                figure(
+                        "delay",
+                        now -> model.hasEnded() ? "–" : parts.quantities.duration(now.delayMillis()),
+                        detail(now -> model.hasEnded()
+                                ? ""
+                                : parts.texts.get("delay.detail", parts.quantities.bytes(now.delayBytes())))));
+        row.getStyleClass().add("migration-sides");
+        return row;
+    }
+
+    private Node bar(String name, ToDoubleFunction<Figures> share, Function<MigrationStatus, Long> keys) {
+        ProgressBar bar = new ProgressBar(0);
+        bar.setMaxWidth(Double.MAX_VALUE);
+        Spoken.name(bar, parts.texts.get(name));
+        parts.keep(model.subscribe(() -> bar.setProgress(share.applyAsDouble(model.figures()))));
+        return figure(name, now -> parts.texts.get("keys", keys.apply(now)), bar);
+    }
+
+    private Label detail(Function<MigrationStatus, String> text) {
+        Label label = paragraph("", "muted");
+        parts.keep(model.subscribe(() -> label.setText(text.apply(status()))));
+        return label;
+    }
+
+    private Node figure(String name, Function<MigrationStatus, String> text, Node below) {
+        Label value = detail(text);
+        value.getStyleClass().setAll("label", "migration-figure");
+        VBox panel = named(name, parts.panel(name, value, below));
+        panel.getStyleClass().add("migration-half");
+        HBox.setHgrow(panel, Priority.ALWAYS);
+        return panel;
+    }
+
+    private Node differences() {
+        Label sum = paragraph("");
+        ListView<String> list = named("difference-list", new ListView<>());
+        Spoken.name(list, parts.texts.get("differences"));
+        parts.keep(model.status().map(MigrationStatus::comparison).subscribe(now -> {
+            sum.setText(parts.texts.get(
+                    now.differences() > now.examples().size() ? "differences.first" : "differences.all",
+                    now.differences(),
+                    now.examples().size()));
+            // the list only grows, and keeps its selection
+            now.examples().stream()
+                    .skip(list.getItems().size())
+                    .map(parts.words::of)
+                    .forEach(list.getItems()::add);
+            Parts.show(list, !now.examples().isEmpty());
+        }));
+        return named("differences", parts.panel("differences", sum, list));
+    }
+
+    /** The newest first. */
+    private Node notes() {
+        VBox list = column("migration-lines");
+        VBox panel = named("panel-notes", parts.panel("notes", list));
+        parts.keep(model.status().map(MigrationStatus::notes).subscribe(notes -> {
+            list.getChildren()
+                    .setAll(notes.reversed().stream()
+                            .distinct()
+                            .limit(MOST_NOTES)
+                            .map(parts::notice)
+                            .toList());
+            Parts.show(panel, !notes.isEmpty());
+        }));
+        return panel;
+    }
+}

@@ -1,0 +1,60 @@
+package org.clusterarium.views.migration;
+
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.util.Subscription;
+import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.migration.Migrations;
+
+/** What the user has chosen as source, or as target. */
+final class SideChoice {
+    final ObjectProperty<Optional<ConnectionSettings>> connection = new SimpleObjectProperty<>(Optional.empty());
+    /** Empty until a look has found Sentinels that watch several. */
+    final ObjectProperty<List<String>> masters = new SimpleObjectProperty<>(List.of());
+
+    final StringProperty master = new SimpleStringProperty("");
+    final StringProperty typedName = new SimpleStringProperty("");
+
+    SideChoice() {
+        connection.map(any -> name()).subscribe((before, after) -> {
+            masters.set(List.of());
+            master.set("");
+            typedName.set("");
+        });
+    }
+
+    /** Empty if nothing is chosen. */
+    String name() {
+        return connection.get().map(ConnectionSettings::name).orElse("");
+    }
+
+    boolean isProduction() {
+        return connection
+                .get()
+                .filter(one -> one.label() == ConnectionLabel.PROD)
+                .isPresent();
+    }
+
+    /** Empty while an answer is missing. */
+    Optional<Migrations.End> end() {
+        boolean isComplete = (!isProduction() || typedName.get().equals(name()))
+                && (masters.get().isEmpty() || !master.get().isEmpty());
+        return connection
+                .get()
+                .filter(any -> isComplete)
+                .map(chosen -> new Migrations.End(chosen, master.get(), typedName.get()));
+    }
+
+    Subscription subscribe(Runnable changed) {
+        return Subscription.combine(
+                connection.subscribe(any -> changed.run()),
+                masters.subscribe(any -> changed.run()),
+                master.subscribe(any -> changed.run()),
+                typedName.subscribe(any -> changed.run()));
+    }
+}
