@@ -158,7 +158,10 @@ class DisturbedMigrationsTest {
             possible.addAll(side.hasReplicas() ? List.of(Disturbance.KILL_MASTER) : List.of());
             Disturbance chosen = possible.get(random.nextInt(possible.size()));
             story.add(chosen + (side.equals(source) ? "@source" : "@target"));
-            switch (chosen) {
+            // there, Valkey cannot import slots by itself
+ boolean isReadOnly = side.equals(source) && running.status().switches() == 1;
+
+switch (chosen) {
                 case STOP, KILL_PROGRAM -> {
                     stop();
                     if (chosen == Disturbance.KILL_PROGRAM) {
@@ -171,7 +174,7 @@ class DisturbedMigrationsTest {
                 case MOVE_SLOTS ->
                     IntStream.range(0, 3)
                             .forEach(i ->
-                                    side.moveSlotOf(Writer.list(random.nextInt(Writer.TAGS)), random.nextBoolean()));
+                                    side.moveSlotOf(Writer.list(random.nextInt(Writer.TAGS)), random.nextBoolean() && !isReadOnly));
                 case FAILOVER -> side.failOver(random);
                 case KILL_MASTER -> side.killMaster(random);
             }
