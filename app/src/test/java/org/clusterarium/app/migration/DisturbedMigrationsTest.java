@@ -159,9 +159,9 @@ class DisturbedMigrationsTest {
             Disturbance chosen = possible.get(random.nextInt(possible.size()));
             story.add(chosen + (side.equals(source) ? "@source" : "@target"));
             // there, Valkey cannot import slots by itself
- boolean isReadOnly = side.equals(source) && running.status().switches() == 1;
+            boolean isReadOnly = side.equals(source) && running.status().switches() == 1;
 
-switch (chosen) {
+            switch (chosen) {
                 case STOP, KILL_PROGRAM -> {
                     stop();
                     if (chosen == Disturbance.KILL_PROGRAM) {
@@ -173,8 +173,8 @@ switch (chosen) {
                 case CUT_CONNECTIONS -> side.cutConnections();
                 case MOVE_SLOTS ->
                     IntStream.range(0, 3)
-                            .forEach(i ->
-                                    side.moveSlotOf(Writer.list(random.nextInt(Writer.TAGS)), random.nextBoolean() && !isReadOnly));
+                            .forEach(i -> side.moveSlotOf(
+                                    Writer.list(random.nextInt(Writer.TAGS)), random.nextBoolean() && !isReadOnly));
                 case FAILOVER -> side.failOver(random);
                 case KILL_MASTER -> side.killMaster(random);
             }

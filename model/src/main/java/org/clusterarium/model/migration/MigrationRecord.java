@@ -43,9 +43,16 @@ public record MigrationRecord(
      */
     public record Rights(String deployment, String server, String user, String commands) {}
 
+    /** The names can be the same, as for two masters of the same Sentinels. Rights are looked up by name, so the second one gets a number. */
     public static MigrationRecord of(String from, String to) {
         return new MigrationRecord(
-                new Side(from, List.of()), new Side(to, List.of()), Set.of(), List.of(), 0, 0, Optional.empty());
+                new Side(from, List.of()),
+                new Side(to.equals(from) ? to + " (2)" : to, List.of()),
+                Set.of(),
+                List.of(),
+                0,
+                0,
+                Optional.empty());
     }
 
     /** With the servers that the sides have now, besides those that they had. */
