@@ -18,10 +18,10 @@ import org.clusterarium.model.topology.HashSlot;
  * @param notices the worst first
  */
 public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, List<Notice> notices) {
-    /** Low figures of the benchmark, on two cores. */
+    /** As in the benchmark, on two cores. */
     private static final long KEYS_PER_SECOND = 100_000;
 
-    private static final long SCANNED_KEYS_PER_SECOND = 15_000;
+    private static final long COMPARED_KEYS_PER_SECOND = 20_000;
     private static final long BYTES_PER_SECOND = 50L << 20;
     private static final long SMALL_BACKLOG = 16L << 20;
     /** A position key with its name, as Redis 7.0 stores it. */
@@ -137,8 +137,12 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
      * @param keysPerSecond the user's limit; 0 for none
      */
     public long expectedMillis(long keysPerSecond) {
-        long usual = from.refusedReplication().isPresent() ? SCANNED_KEYS_PER_SECOND : KEYS_PER_SECOND;
-        long rate = keysPerSecond == 0 ? usual : Math.min(usual, keysPerSecond);
-        return 2_000 * from.allKeys() / rate + 2_000 * from.dataBytes() / BYTES_PER_SECOND + 1_000;
+        long most = keysPerSecond == 0 ? Long.MAX_VALUE : keysPerSecond;
+        long compared = Math.min(most, COMPARED_KEYS_PER_SECOND);
+        long copied = from.refusedReplication().isPresent() ? compared : Math.min(most, KEYS_PER_SECOND);
+        return 1_000 * from.allKeys() / copied
+                + 1_000 * from.allKeys() / compared
+                + 2_000 * from.dataBytes() / BYTES_PER_SECOND
+                + 1_000;
     }
 }
