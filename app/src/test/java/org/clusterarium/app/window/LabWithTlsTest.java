@@ -1,11 +1,10 @@
 package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -25,16 +24,16 @@ class LabWithTlsTest {
 
     /** The check also compares each address with the names in the certificate. */
     private void awaitHealthy(String kind, NodeAddress seed) {
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(commands.execute(
+        Eventually.isTrue(
+                commands::said,
+                () -> commands.execute(
                                 kind,
                                 "check",
                                 seed.hostAndPort(),
                                 "--tls",
                                 "--cacert",
-                                tls.authority().toString()))
-                        .as(commands.said())
-                        .isZero());
+                                tls.authority().toString())
+                        == 0);
         assertThat(commands.execute(kind, "check", seed.hostAndPort())).isNotZero();
     }
 
