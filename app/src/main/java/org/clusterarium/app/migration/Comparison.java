@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 final class Comparison implements AutoCloseable {
     private static final int MOST_SUSPECTS = 2_000;
     private static final long WAIT_MILLIS = 5;
+    private static final long IDLE_MILLIS = 25;
     private static final long BETWEEN_SCANS_MILLIS = 1_000;
     /** A key that expires so soon may be gone on one side only. */
     private static final long EXPIRING_MILLIS = 2_000;
@@ -133,7 +134,7 @@ final class Comparison implements AutoCloseable {
                 LoggerFactory.getLogger(Comparison.class).debug("The comparison has failed", e);
                 failure = Optional.of(new MigrationException(Kind.FAILED, e.toString()));
             }
-            Pace.sleep(WAIT_MILLIS * WAIT_MILLIS);
+            Pace.sleep(IDLE_MILLIS);
         }
         source.close();
         target.close();

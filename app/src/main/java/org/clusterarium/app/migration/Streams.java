@@ -34,6 +34,8 @@ final class Streams implements AutoCloseable {
     /** Each try may make the source fork. */
     private static final long LONGEST_RETRY_MILLIS = 30_000;
 
+    private static final int MOST_DOUBLINGS = 8;
+
     private final Side source;
     private final MigrationFolder folder;
     private final Path place;
@@ -141,7 +143,7 @@ final class Streams implements AutoCloseable {
                     notBeforeMillis = Pace.millis()
                             + Math.min(
                                     LONGEST_RETRY_MILLIS,
-                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), Byte.SIZE));
+                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MOST_DOUBLINGS));
                 }
             }
             earlier.ifPresent(offered::remove);

@@ -44,6 +44,7 @@ final class Target implements AutoCloseable {
     private static final long PATIENCE_MILLIS = 5_000;
 
     private static final long RETRY_MILLIS = 20;
+    private static final long SLOW_RETRY_MILLIS = 625;
     private static final long USUAL_BULK_BYTES = 512 << 20;
 
     private final Side side;
@@ -178,19 +179,19 @@ final class Target implements AutoCloseable {
 
     /** Repeats what the target has refused for the moment, as long as no master has changed. */
     private void run(List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
-        long enough = Pace.millis() + PATIENCE_MILLIS;
+        long began = Pace.millis();
         List<Transaction> left = parts;
         while (!left.isEmpty()) {
             Map<Transaction, MigrationException> refused = once(left, isAtomic, done);
             left = left.stream().filter(refused::containsKey).toList();
             if (!left.isEmpty()) {
                 MigrationException why = Objects.requireNonNull(refused.get(left.getFirst()));
-                if (progress.isStopping()
-                        || progress.isHurried() && Pace.millis() > enough - PATIENCE_MILLIS + RETRY_MILLIS) {
+                if (progress.isStopping() || progress.isHurried() && Pace.millis() - began > RETRY_MILLIS) {
                     throw why;
                 }
-                progress.waitsFor(Pace.millis() > enough ? Optional.of(why.notice()) : Optional.empty());
-                Pace.sleep(Pace.millis() > enough ? PATIENCE_MILLIS / Byte.SIZE : RETRY_MILLIS);
+                boolean isLong = Pace.millis() - began > PATIENCE_MILLIS;
+                progress.waitsFor(isLong ? Optional.of(why.notice()) : Optional.empty());
+                Pace.sleep(isLong ? SLOW_RETRY_MILLIS : RETRY_MILLIS);
                 requireSameMasters();
             }
         }
