@@ -2,8 +2,8 @@ package org.clusterarium.app.console;
 
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import org.clusterarium.app.operation.OperationService;
-import org.clusterarium.app.session.lab.LabSession;
+import org.clusterarium.app.operation.run.OperationService;
+import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 

@@ -16,7 +16,7 @@ import org.clusterarium.app.fleet.IncidentDocument;
 import org.clusterarium.app.history.CollectorHistory;
 import org.clusterarium.app.history.HistoryStore;
 import org.clusterarium.app.servers.Tunnel;
-import org.clusterarium.app.session.survey.WallClock;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.incident.Incident;

@@ -3,7 +3,7 @@ package org.clusterarium.app.console;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.app.servers.Tunnel;
-import org.clusterarium.app.session.lab.LabTunnel;
+import org.clusterarium.app.servers.lab.LabTunnel;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Trouble;

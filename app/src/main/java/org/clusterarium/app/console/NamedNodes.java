@@ -2,8 +2,8 @@ package org.clusterarium.app.console;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.session.survey.ReaderContext;
-import org.clusterarium.app.session.survey.WallClock;
+import org.clusterarium.app.servers.survey.ReaderContext;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.observe.NodeObservation;

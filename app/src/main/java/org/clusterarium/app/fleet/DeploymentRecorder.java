@@ -15,7 +15,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import org.clusterarium.app.history.HistoryStore;
-import org.clusterarium.app.session.remote.RemoteSession;
+import org.clusterarium.app.servers.remote.RemoteSession;
 import org.clusterarium.app.storage.JournalLock;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.deployment.DeploymentSnapshot;

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.history.Http;
-import org.clusterarium.app.session.survey.WallClock;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.views.words.IncidentWords;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.clusterarium.app.operation.frame.FunctionLibraries;
+import org.clusterarium.app.operation.FunctionLibraries;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;

@@ -2,7 +2,7 @@ package org.clusterarium.app.migration;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.clusterarium.app.operation.frame.Throttle;
+import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.model.operation.OperationPace;
 
 /** The limit of keys per second for copying and comparing. Any thread may use it. */

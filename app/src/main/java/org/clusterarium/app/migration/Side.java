@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.ServerConnection;
-import org.clusterarium.app.session.survey.Survey;
+import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Layout;

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.clusterarium.app.page.WebPage;
-import org.clusterarium.app.session.lab.TwinMaker;
+import org.clusterarium.app.servers.lab.TwinMaker;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.incident.Incident;

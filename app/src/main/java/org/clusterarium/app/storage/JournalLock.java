@@ -39,7 +39,7 @@ public final class JournalLock implements AutoCloseable {
     }
 
     /** @throws IOException if another process has it, or it cannot be written */
-    static JournalLock take(Path journal) throws IOException {
+    public static JournalLock take(Path journal) throws IOException {
         Path file = fileOf(journal);
         if (!OURS.add(file)) {
             throw inUse(journal, HERE);
@@ -77,7 +77,7 @@ public final class JournalLock implements AutoCloseable {
     }
 
     /** As {@link #take}, and waits while others have it; such a lock is never kept for long. */
-    static JournalLock await(Path file) throws IOException {
+    public static JournalLock await(Path file) throws IOException {
         long end = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
             try {
@@ -92,7 +92,7 @@ public final class JournalLock implements AutoCloseable {
     }
 
     /** Who has it, as a person would find that process; empty if there is none. */
-    static Optional<String> holder(Path journal) throws IOException {
+    public static Optional<String> holder(Path journal) throws IOException {
         if (!Files.exists(fileOf(journal))) {
             return Optional.empty();
         }
@@ -112,7 +112,7 @@ public final class JournalLock implements AutoCloseable {
     }
 
     /** For operations that have ended, which are not resumed. */
-    static void forget(Path journal) throws IOException {
+    public static void forget(Path journal) throws IOException {
         Files.deleteIfExists(fileOf(journal));
     }
 

@@ -18,7 +18,7 @@ import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.LabBorder;
 import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.servers.OneConversation;
-import org.clusterarium.app.session.lab.LabSession;
+import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Lab;

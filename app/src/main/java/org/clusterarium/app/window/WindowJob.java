@@ -24,7 +24,7 @@ import org.clusterarium.app.console.Jobs;
 import org.clusterarium.app.console.ProductVersion;
 import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.fleet.FleetWatch;
-import org.clusterarium.app.session.lab.LabSession;
+import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.app.storage.ChannelsFile;
 import org.clusterarium.app.storage.Settings;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import org.clusterarium.app.session.lab.LabSession;
+import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.window.Bystander;
 import org.clusterarium.app.window.OwnLabs;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.clusterarium.app.session.lab.LabSession;
+import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.deployment.Allowance;

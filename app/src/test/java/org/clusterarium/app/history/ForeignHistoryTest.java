@@ -24,7 +24,7 @@ import org.clusterarium.app.fleet.CollectorServer;
 import org.clusterarium.app.servers.SshTunnel;
 import org.clusterarium.app.servers.SshTunnelTest;
 import org.clusterarium.app.servers.Tunnel;
-import org.clusterarium.app.session.survey.WallClock;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.check.HealthState;

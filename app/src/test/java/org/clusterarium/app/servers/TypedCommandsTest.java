@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.storage.RecentCommands;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.console.CommandInfo;
 import org.clusterarium.model.console.CommandTable;

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.model.deployment.ConnectionSettings;
 
 /** Audit logs of tests, in a folder that goes away with the process. */

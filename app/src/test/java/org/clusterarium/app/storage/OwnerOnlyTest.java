@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.List;
+import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.topology.NodeAddress;

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.history.HistoryStore;
-import org.clusterarium.app.session.survey.WallClock;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.storage.RecordingStore;
 import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.incident.Incident;

@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.console.ClusterariumCommand;
-import org.clusterarium.app.storage.JournalFile;
+import org.clusterarium.app.operation.journal.JournalFile;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.MigratingCluster;
 import org.clusterarium.app.support.RealCluster;

@@ -74,7 +74,7 @@ class ArchitectureTest {
                         ROOT + "model.parse.",
                         ROOT + "model.observe.",
                         ROOT + "model.serverlog.LogReading",
-                        ROOT + "app.session.remote.ConnectionTester",
+                        ROOT + "app.servers.remote.ConnectionTester",
                         ROOT + "model.plan.CreatePlanner",
                         ROOT + "app.operation.step.Dialect",
                         ROOT + "screenshots."),

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.move;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.frame.SlotWords;
+import org.clusterarium.app.operation.SlotWords;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;

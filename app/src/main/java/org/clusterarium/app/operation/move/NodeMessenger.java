@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import org.clusterarium.app.operation.frame.MoveWays;
+import org.clusterarium.app.operation.MoveWays;
 import org.clusterarium.app.servers.InDatabase;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;

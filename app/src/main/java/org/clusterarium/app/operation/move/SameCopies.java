@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.operation.frame.NodeStep;
+import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.servers.InDatabase;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.ClusterGateway;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.clusterarium.app.operation.frame.Throttle;
+import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.model.operation.BatchLimits;
 import org.clusterarium.model.operation.BatchSize;
 import org.clusterarium.model.operation.MoveAction;

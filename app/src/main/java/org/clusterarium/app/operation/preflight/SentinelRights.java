@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.preflight;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.clusterarium.app.session.survey.SentinelTrials;
+import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;

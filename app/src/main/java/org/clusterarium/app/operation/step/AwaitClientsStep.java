@@ -2,8 +2,8 @@ package org.clusterarium.app.operation.step;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.frame.NodeStep;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.plan.PlanObstacle;

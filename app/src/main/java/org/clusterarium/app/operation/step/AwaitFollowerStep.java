@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.app.operation.frame.AwaitReplicaStep;
-import org.clusterarium.app.operation.frame.ServerRole;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.AwaitReplicaStep;
+import org.clusterarium.app.operation.ServerRole;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;

@@ -2,8 +2,8 @@ package org.clusterarium.app.operation.step;
 
 import java.io.IOException;
 import java.util.List;
-import org.clusterarium.app.operation.frame.NodeStep;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.CommandRefusedException;
 import org.clusterarium.model.plan.PlanObstacle;

@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.frame.NodeStep;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.app.operation.move.SameCopies;
 import org.clusterarium.app.operation.move.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;

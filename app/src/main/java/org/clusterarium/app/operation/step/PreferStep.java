@@ -2,9 +2,9 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Objects;
-import org.clusterarium.app.operation.frame.NodeStep;
-import org.clusterarium.app.operation.frame.ServerRole;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.ServerRole;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;

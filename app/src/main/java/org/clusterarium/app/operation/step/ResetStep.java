@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TroubleKind;

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.app.operation.frame.NodeStep;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TroubleKind;

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.frame.NodeStep;
+import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.move.SlotKeys;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeView;

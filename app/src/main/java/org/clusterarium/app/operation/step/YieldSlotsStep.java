@@ -2,8 +2,8 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.frame.SlotWords;
-import org.clusterarium.app.operation.frame.StepTools;
+import org.clusterarium.app.operation.SlotWords;
+import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;

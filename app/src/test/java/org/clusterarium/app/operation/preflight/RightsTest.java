@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.operation.frame.OperationMeans;
+import org.clusterarium.app.operation.OperationMeans;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;

@@ -1,0 +1,361 @@
+package org.clusterarium.app.operation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.MalformedReplyException;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step that talks to nodes: it asks, hears the answers in the thread of the runner, and asks again. Safe points are where it would
+ * ask again after a pause.
+ */
+public abstract class NodeStep implements StepWork {
+    /** Pause between two looks at something that will take a moment. */
+    protected static final long PAUSE_MILLIS = 100;
+
+    /** How long a server that was started again may take: loading big data takes minutes. */
+    protected static final long LOADING_SECONDS = 900;
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
+
+    /** A short pause is that part of the time since the step began, and never shorter than that part of a usual one. */
+    private static final int SHARE = 10;
+
+    /** How a node sees the cluster. */
+    public static final NodeCommand VIEW = NodeCommand.of("CLUSTER", "NODES");
+
+    /** What a node says of itself. */
+    protected static final NodeCommand INFO = NodeCommand.of("INFO");
+
+    /** Opens a slot that a node imports to the command after it. */
+    public static final NodeCommand ASKING = NodeCommand.of("ASKING");
+    /** For an answer, where another look follows anyway. */
+    private static final long PATIENCE_MILLIS = 2_000;
+
+    /** After so long it is told what a step waits for. */
+    private static final long USUAL_SECONDS = 3;
+
+    /** Commands under way at one node, fewer than the gateway holds. */
+    private static final int PIPELINE = 500;
+
+    private final StepTools tools;
+    private final long began;
+    private boolean complete;
+    private boolean stopping;
+    private boolean stopped;
+    private @Nullable Reason failure;
+    /** What has kept the step waiting since its last progress. */
+    private @Nullable Reason complaint;
+
+    /** Its time begins now. */
+    protected NodeStep(StepTools tools) {
+        this.tools = tools;
+        began = tools.time().nanoTime();
+    }
+
+    /** A command for a node. */
+    public record Question(NodeAddress node, NodeCommand command) {}
+
+    /** Asks the first question. */
+    public abstract void begin();
+
+    /** What it works with. */
+    protected final StepTools tools() {
+        return tools;
+    }
+
+    /** @throws IllegalStateException if the operation knows no such node */
+    protected final NodeAddress addressOf(NodeId node) {
+        return tools.ways().addressOf(node);
+    }
+
+    /** Asks a node one thing. */
+    protected final void ask(NodeId node, NodeCommand command, Consumer<NodeReply> then) {
+        askAll(List.of(new Question(addressOf(node), command)), replies -> then.accept(replies.get(0)));
+    }
+
+    /** Asks one node several things, in this order. */
+    protected final void askInTurn(NodeId node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
+        askAll(
+                commands.stream()
+                        .map(command -> new Question(addressOf(node), command))
+                        .toList(),
+                then);
+    }
+
+    /** Asks several nodes the same. */
+    protected final void askEach(List<NodeAddress> nodes, NodeCommand command, Consumer<List<NodeReply>> then) {
+        askAll(nodes.stream().map(node -> new Question(node, command)).toList(), then);
+    }
+
+    /** Asks all at once, those of one node in this order. The answers come in the order of the questions. */
+    protected final void askAll(List<Question> questions, Consumer<List<NodeReply>> then) {
+        askFrom(questions, 0, new ArrayList<>(), then);
+    }
+
+    /** As {@link #askAll}, of nodes among which one may hang: a node that takes longer than others need has not answered. */
+    protected final void askPatiently(List<Question> questions, Consumer<List<NodeReply>> then) {
+        List<CompletableFuture<NodeReply>> replies = questions.stream()
+                .map(question -> tools.time()
+                        .<NodeReply>within(
+                                PATIENCE_MILLIS,
+                                send(question).copy(),
+                                new NodeReply.Unreachable(
+                                        "no answer within " + PATIENCE_MILLIS + " ms", TroubleKind.LOST)))
+                .toList();
+        gather(
+                replies,
+                () -> then.accept(replies.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private CompletableFuture<NodeReply> send(Question question) {
+        return tools.gateway()
+                .send(question.node(), question.command())
+                .toCompletableFuture()
+                .exceptionally(NodeStep::notSent);
+    }
+
+    private void gather(List<CompletableFuture<NodeReply>> replies, Runnable then) {
+        CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+                .thenRun(() -> tools.inbox().execute(guarded(then)));
+    }
+
+    private void askFrom(List<Question> questions, int from, List<NodeReply> before, Consumer<List<NodeReply>> then) {
+        int end = Math.min(questions.size(), from + PIPELINE);
+        List<CompletableFuture<NodeReply>> replies =
+                questions.subList(from, end).stream().map(this::send).toList();
+        gather(replies, () -> {
+            replies.forEach(reply -> before.add(reply.join()));
+            if (end < questions.size()) {
+                askFrom(questions, end, before, then);
+            } else {
+                then.accept(before);
+            }
+        });
+    }
+
+    /** Asks a node in one of its databases, all in one piece: fewer questions than the gateway holds. */
+    protected final void askIn(
+            int database, NodeAddress node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
+        InDatabase.send(tools.gateway(), node, database, commands)
+                .exceptionally(refused -> Collections.nCopies(commands.size(), notSent(refused)))
+                .thenAccept(replies -> tools.inbox().execute(guarded(() -> then.accept(replies))));
+    }
+
+    /** Takes what others found out; the step fails if they could not. */
+    protected final <T> void hear(CompletionStage<T> answer, Consumer<T> then) {
+        answer.whenComplete((found, failure) -> tools.inbox().execute(guarded(() -> {
+            if (failure == null) {
+                then.accept(found);
+            } else {
+                fail(said(notSent(failure)));
+            }
+        })));
+    }
+
+    /** Asks a node how it sees the cluster; fails the step if it does not tell. */
+    protected final void view(NodeId node, Consumer<ClusterTopology> then) {
+        ask(
+                node,
+                VIEW,
+                reply -> reply.text()
+                        .ifPresentOrElse(
+                                text -> then.accept(ClusterNodesParser.parse(text)),
+                                () -> fail(why(PlanObstacle.HIDES_ITS_VIEW, node, said(reply)))));
+    }
+
+    /** Asks nodes how they see the cluster; those that do not answer are left out. */
+    protected final void views(List<NodeAddress> nodes, Consumer<List<ClusterTopology>> then) {
+        nodeViews(
+                nodes,
+                views -> then.accept(views.stream().map(NodeView::topology).toList()));
+    }
+
+    /** As {@link #views}, with who sees it so. */
+    protected final void nodeViews(List<NodeAddress> nodes, Consumer<List<NodeView>> then) {
+        askEach(nodes, VIEW, replies -> then.accept(views(replies)));
+    }
+
+    /** What nodes say that were asked for their {@link #VIEW}. */
+    public static List<NodeView> views(List<NodeReply> replies) {
+        return replies.stream()
+                .flatMap(reply -> reply.text().stream())
+                .map(ClusterNodesParser::parse)
+                .flatMap(view -> view.myself().map(self -> new NodeView(self.id(), view)).stream())
+                .toList();
+    }
+
+    /** What the node says of itself; at the address there may be another one by now. */
+    public static ClusterNode itself(ClusterTopology view, NodeId node) {
+        return view.myself()
+                .filter(self -> self.id().equals(node))
+                .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
+    }
+
+    /** Goes on after a pause, unless a stop is wanted. */
+    protected final void later(Runnable next) {
+        later(PAUSE_NANOS, next);
+    }
+
+    /** As {@link #later(Runnable)}, after a pause of another length. */
+    protected final void later(long nanos, Runnable next) {
+        if (!stopsHere()) {
+            after(nanos, () -> {
+                if (!stopsHere()) {
+                    next.run();
+                }
+            });
+        }
+    }
+
+    /** Goes on when more keys may travel, unless a stop is wanted meanwhile. */
+    protected final void inPace(Runnable next) {
+        long pause = tools.throttle().waitNanos(System.nanoTime());
+        if (pause == 0) {
+            next.run();
+        } else {
+            // in short pauses, for the person may stop or choose another pace meanwhile
+            later(Math.min(pause, PAUSE_NANOS), () -> inPace(next));
+        }
+    }
+
+    /** Goes on after a pause, even if a stop is wanted: for what has to be brought to a safe point first. */
+    protected final void afterPause(Runnable next) {
+        after(PAUSE_NANOS, next);
+    }
+
+    /** As {@link #afterPause}, but sooner at first: for what may be over in a moment. */
+    protected final void afterShortPause(Runnable next) {
+        after(Math.clamp((tools.time().nanoTime() - began) / SHARE, PAUSE_NANOS / SHARE, PAUSE_NANOS), next);
+    }
+
+    private void after(long nanos, Runnable next) {
+        goesOn();
+        tools.time().after(nanos, () -> tools.inbox().execute(guarded(next)));
+    }
+
+    /** Goes on after a pause while there is time since the step began; afterwards it has failed. */
+    protected final void laterWithin(long seconds, Runnable next, Reason complaint) {
+        laterWithin(seconds, PAUSE_NANOS, next, complaint);
+    }
+
+    /** As {@link #laterWithin(long, Runnable, Reason)}, after a pause of another length. */
+    protected final void laterWithin(long seconds, long pauseNanos, Runnable next, Reason complaint) {
+        if (seconds() >= seconds) {
+            fail(why(PlanObstacle.AFTER, complaint, seconds));
+        } else {
+            later(pauseNanos, next);
+            this.complaint = complaint;
+        }
+    }
+
+    /** Nothing keeps the step waiting any more. */
+    protected final void goesOn() {
+        complaint = null;
+    }
+
+    @Override
+    public Optional<Reason> awaited() {
+        return isFinished() || seconds() < USUAL_SECONDS ? Optional.empty() : Optional.ofNullable(complaint);
+    }
+
+    /** Since the step began. */
+    protected final long seconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(tools.time().nanoTime() - began);
+    }
+
+    /** The step is done. */
+    protected final void complete() {
+        complete = true;
+    }
+
+    protected static Reason why(PlanObstacle what, Object... facts) {
+        return Reason.of(what, facts);
+    }
+
+    /** The step has failed. */
+    protected final void fail(Reason reason) {
+        failure = reason;
+    }
+
+    /** Whether a stop is wanted at the next safe point. */
+    protected final boolean isStopping() {
+        return stopping;
+    }
+
+    /** A safe point: if a stop is wanted, this is the end. */
+    protected final boolean stopsHere() {
+        stopped |= stopping;
+        return stopped;
+    }
+
+    /** A reply that was not the one hoped for. */
+    protected static Reason said(NodeReply reply) {
+        return Reason.said(reply);
+    }
+
+    private static NodeReply notSent(Throwable refused) {
+        return new NodeReply.Unreachable(Failures.message(refused), TroubleKind.LOST);
+    }
+
+    private static Reason reason(RuntimeException failure) {
+        return failure instanceof RefusedException refused
+                ? refused.reason()
+                : Reason.of(PlanObstacle.SAID, String.valueOf(failure.getMessage()));
+    }
+
+    private Runnable guarded(Runnable next) {
+        return () -> {
+            try {
+                next.run();
+            } catch (IllegalStateException | MalformedReplyException e) {
+                fail(reason(e));
+            }
+        };
+    }
+
+    @Override
+    public void stop() {
+        stopping = true;
+    }
+
+    @Override
+    public void send() {
+        // it asks at its own pace
+    }
+
+    @Override
+    public final boolean isFinished() {
+        return complete || stopped || failure != null;
+    }
+
+    @Override
+    public final boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public final Optional<Reason> failure() {
+        return Optional.ofNullable(failure);
+    }
+}

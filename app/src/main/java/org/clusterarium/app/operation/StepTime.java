@@ -1,0 +1,43 @@
+package org.clusterarium.app.operation;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The time in which the steps of an operation wait. */
+public interface StepTime {
+    /** That of this machine. */
+    StepTime REAL = new StepTime() {
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void after(long nanos, Runnable task) {
+            CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(task);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
+            return answer.completeOnTimeout(otherwise, millis, TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public Runnable next(BlockingQueue<Runnable> inbox) throws InterruptedException {
+            return inbox.take();
+        }
+    };
+
+    /** As {@link System#nanoTime}. */
+    long nanoTime();
+
+    /** Runs a task after a pause, on any thread. */
+    void after(long nanos, Runnable task);
+
+    /** Completes an answer with something else if it takes longer. */
+    <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise);
+
+    /** Lets time go by until there is something to do, and takes it. */
+    Runnable next(BlockingQueue<Runnable> inbox) throws InterruptedException;
+}

@@ -1,0 +1,46 @@
+package org.clusterarium.app.operation.run;
+
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.ConfigurationComparison;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ConfigurationPlanner;
+import org.clusterarium.model.plan.ImpossiblePlanException;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.NodeId;
+
+/** Plans the same value of an option for several nodes, from the values that they have now. */
+public final class ConfigurationChange {
+    private ConfigurationChange() {}
+
+    /**
+     * Asks the nodes for their values, and plans.
+     *
+     * @throws ImpossiblePlanException if the option is a secret, or no server has it
+     */
+    public static Plan plan(
+            ClusterGateway watcher,
+            ClusterPicture picture,
+            Collection<NodeObservation> nodes,
+            String option,
+            String value) {
+        ConfigurationPlanner.requireNoSecret(option);
+        SortedMap<NodeId, String> before = new TreeMap<>();
+        for (NodeObservation node : nodes) {
+            // a server of another version can lack the option
+            NodeReply told = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
+            Optional.ofNullable(ConfigurationComparison.parse(told).get(option))
+                    .ifPresent(now -> before.put(node.id().orElseThrow(), now));
+        }
+        if (before.isEmpty()) {
+            throw new ImpossiblePlanException("No server has an option " + option);
+        }
+        return ConfigurationPlanner.plan(picture, option, value, before);
+    }
+}

@@ -1,0 +1,392 @@
+package org.clusterarium.app.operation.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.journal.JournalFile;
+import org.clusterarium.app.operation.journal.OperationJournals;
+import org.clusterarium.app.operation.preflight.MoveRisks;
+import org.clusterarium.app.operation.preflight.RelayRights;
+import org.clusterarium.app.operation.preflight.Rights;
+import org.clusterarium.app.operation.preflight.SentinelGuard;
+import org.clusterarium.app.operation.preflight.SentinelRights;
+import org.clusterarium.app.operation.step.TargetCluster;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationPhase;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationStep;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.StepAdvice;
+import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation from its first step to its end, over pauses and failures: the one way by which all plans are carried out. Its journal
+ * is open, and so locked against others, until it is closed. {@link #run()} and {@link #resume} block; all else may be called from any thread.
+ */
+public final class OperationRun implements AutoCloseable {
+    private final OperationMeans means;
+    private final JournalFile journal;
+    private final RunnerOptions options;
+    private final RunProgress progress;
+    private volatile OperationState state;
+    private volatile @Nullable OperationRunner runner;
+    private volatile OperationPace pace;
+    private volatile boolean stopWanted;
+    private volatile String problem = "";
+    private final OperationRemains remains;
+
+    /** Of the first leg, which follows at once. */
+    private volatile @Nullable ServerSkills justAsked;
+
+    private Optional<Risk> slowerWay = Optional.empty();
+
+    /** The steps of the last leg by their numbers, with the nodes that took part in them. */
+    private Map<Integer, PlanStep> carriedOut = Map.of();
+
+    private OperationRun(
+            OperationMeans means,
+            JournalFile journal,
+            OperationState state,
+            RunnerOptions options,
+            OperationPace pace,
+            OperationListener listener) {
+        this.means = means;
+        this.journal = journal;
+        this.state = state;
+        this.options = options;
+        this.pace = pace;
+        this.progress = new RunProgress(this::state, listener);
+        this.remains = new OperationRemains(means, this::state);
+    }
+
+    /**
+     * Begins the journal of a plan; nothing is changed yet. Blocks while the servers are asked what they can do, and what this user may.
+     *
+     * @param listener hears of the progress beside {@link #progress()}
+     * @throws IOException if the journal cannot be written
+     * @throws IllegalStateException if this user lacks rights for a step, a server could not take what it would get, or a key would do harm on its way
+     */
+    public static OperationRun begin(
+            OperationMeans means,
+            OperationJournals journals,
+            Plan plan,
+            ClusterTopology now,
+            RunnerOptions options,
+            OperationPace pace,
+            OperationListener listener)
+            throws IOException {
+        SentinelGuard.require(means.gateway(), plan, now);
+        if (!options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
+            SentinelRights.requireNothingForgotten(means.gateway(), plan);
+        }
+        ServerSkills skills = ServerSkills.ask(means, plan, plan.steps(), now);
+        Rights.require(means, plan, plan.steps(), now, skills, options.move());
+        if (plan.kind() == PlanKind.RESTORE) {
+            List<NodeAddress> members = now.nodes().stream()
+                    .filter(ClusterNode::isUsable)
+                    .map(ClusterNode::address)
+                    .toList();
+            new TargetCluster(means.gateway(), members).requireEmpty();
+        }
+        if (!options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
+            MoveRisks.requireRoom(means, plan, now, skills);
+        }
+        if (!options.accepted().contains(PlanObstacle.KEY_STALLS)) {
+            MoveRisks.requireNoStall(means, plan, now, skills);
+        }
+        Operation operation = OperationJournals.prepare(plan, now, skills.slotsPerStep());
+        OperationRun course = new OperationRun(
+                means, journals.begin(operation), OperationState.of(operation), options, pace, listener);
+        course.justAsked = skills;
+        course.slowerWay = RelayRights.missing(means, plan, now, skills).map(Risk.SlowerWay::new);
+        return course;
+    }
+
+    /**
+     * Opens the journal of an operation that was left; what was under way then is noted as interrupted.
+     *
+     * @param pace if it is not limited, keys move as fast as before
+     * @throws IOException if it cannot be written, or another process is at it
+     */
+    public static OperationRun reopen(
+            OperationMeans means, Path path, RunnerOptions options, OperationPace pace, OperationListener listener)
+            throws IOException {
+        JournalFile journal = JournalFile.reopen(path);
+        try {
+            OperationState state = JournalFile.read(path).state();
+            if (!state.steps(StepStatus.BEGUN).isEmpty()) {
+                journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
+                state = state.after(new OperationEvent.Interrupted());
+            }
+            return new OperationRun(means, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+        } catch (IOException | RuntimeException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    /** An operation that was left, as its journal tells: what was under way is interrupted. Changes nothing. */
+    public static OperationState left(Path path) throws IOException {
+        OperationState state = JournalFile.read(path).state();
+        return state.steps(StepStatus.BEGUN).isEmpty() ? state : state.after(new OperationEvent.Interrupted());
+    }
+
+    /** What would make it quicker; nothing for operations that are carried on. */
+    public Optional<Risk> slowerWay() {
+        return slowerWay;
+    }
+
+    public Path journal() {
+        return journal.path();
+    }
+
+    public OperationState state() {
+        return state;
+    }
+
+    /** Whether nothing more will come of it. */
+    public boolean isOver() {
+        OperationPhase phase = state.phase();
+        return phase == OperationPhase.DONE || phase == OperationPhase.CANCELLED;
+    }
+
+    /** Whether it has stopped at a failure; it may still wait for the successor of a master, until {@link #pause}. */
+    boolean hasFailed() {
+        return progress().state().phase() == OperationPhase.FAILED;
+    }
+
+    /** What is left to do after everything was made ready; from now on wishes are heard. */
+    interface Leg {
+        /**
+         * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. The thread gives way to
+         * others from then on, for there may be servers and their clients on this machine.
+         */
+        OperationState run() throws IOException;
+    }
+
+    /** Carries it out until it is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. */
+    public OperationState run(ClusterTopology now) throws IOException {
+        return leg(now).run();
+    }
+
+    /**
+     * Goes on after a pause, a failure or an interruption. Blocks, and ends as {@link #run}.
+     *
+     * @param views fresh ones
+     * @throws IllegalStateException if a step is blocked
+     */
+    public OperationState resume(List<NodeView> views) throws IOException {
+        return leg(views).run();
+    }
+
+    /** The first leg. */
+    Leg leg(ClusterTopology now) {
+        stopWanted = false;
+        progress.startsAnew();
+        carriedOut = state.operation().steps().stream()
+                .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
+        ServerSkills known = justAsked;
+        justAsked = null;
+        return leg(
+                now,
+                known == null ? skills(state.operation().plan().steps(), now) : known,
+                options,
+                OperationRunner::run);
+    }
+
+    /** The leg after a stop. */
+    Leg leg(List<NodeView> views) {
+        stopWanted = false;
+        progress.startsAnew();
+        return nextLeg(views);
+    }
+
+    private Leg nextLeg(List<NodeView> views) {
+        Recovery recovery = recovery(views);
+        carriedOut = recovery.steps().stream()
+                .collect(Collectors.toMap(advice -> advice.step().number(), StepAdvice::resumeAs));
+        List<PlanStep> steps = recovery.steps().stream()
+                .filter(StepAdvice::isOpen)
+                .map(StepAdvice::resumeAs)
+                .toList();
+        ClusterTopology now = MergedView.of(views);
+        ServerSkills skills = skills(steps, now);
+        RunnerOptions ofLeg = remains.goingOn(options, now);
+        Rights.require(means, state.operation().plan(), steps, now, skills, ofLeg.move());
+        return leg(now, skills, ofLeg, one -> one.resume(recovery));
+    }
+
+    /** What each step needs now, and the way back. */
+    public Recovery recovery(List<NodeView> views) {
+        return RecoveryAdvisor.advise(state, views);
+    }
+
+    /**
+     * Begins the way back as an operation of its own, whose journal is there before this one counts as cancelled.
+     *
+     * @param recovery of this one, from fresh views
+     */
+    public OperationRun wayBack(
+            OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener ofWayBack)
+            throws IOException {
+        remains.requireNoneRunning();
+        OperationRun back = begin(
+                means,
+                journals.insteadOf(journal.path()),
+                recovery.wayBack(),
+                now,
+                remains.goingOn(options, now),
+                pace,
+                ofWayBack);
+        try {
+            cancel();
+            return back;
+        } catch (IOException | RuntimeException e) {
+            back.close();
+            throw e;
+        }
+    }
+
+    /** How a runner is set going. */
+    private interface Go {
+        OperationState go(OperationRunner one) throws IOException;
+    }
+
+    private ServerSkills skills(List<PlanStep> steps, ClusterTopology now) {
+        return ServerSkills.ask(means, state.operation().plan(), steps, now);
+    }
+
+    private Leg leg(ClusterTopology now, ServerSkills skills, RunnerOptions ofLeg, Go go) {
+        OperationRunner one = new OperationRunner(means, journal, state, now, skills, skills.adapt(ofLeg), progress);
+        one.pace(pace);
+        progress.begins();
+        runner = one;
+        if (stopWanted) {
+            one.pause();
+        }
+        return () -> {
+            Thread.currentThread().setPriority(Thread.MIN_PRIORITY);
+            try {
+                go.go(one);
+            } finally {
+                state = one.state();
+                progress.ends();
+                runner = null;
+            }
+            return state.phase() == OperationPhase.FAILED ? afterFailover(now, skills) : state;
+        };
+    }
+
+    /** A master that fails over in the middle stops no move or backup for good: its successor has the slots, and both ends tell where each of them stands. */
+    private OperationState afterFailover(ClusterTopology now, ServerSkills skills) throws IOException {
+        SuccessorWatch watch = new SuccessorWatch(means.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
+        Optional<List<NodeView>> views = watch.await(state, skills);
+        if (views.isEmpty()) {
+            return state;
+        }
+        progress.goesOn();
+        return nextLeg(views.get()).run();
+    }
+
+    /** Asks for a stop at the next safe point, also while a leg is being prepared. */
+    public void pause() {
+        stopWanted = true;
+        OperationRunner one = runner;
+        if (one != null) {
+            one.pause();
+        }
+    }
+
+    /**
+     * Asks for the end at the next safe point; what does not run is at its end at once.
+     *
+     * @throws IOException if the journal cannot be written
+     */
+    public void cancel() throws IOException {
+        OperationRunner one = runner;
+        if (one != null) {
+            one.cancel();
+        } else if (!isOver()) {
+            journal.append(new OperationEvent.Cancel(), System.currentTimeMillis());
+            state = state.after(new OperationEvent.Cancel());
+        }
+    }
+
+    /**
+     * Counts it as cancelled, at any step. Keys that were copied and whose slots did not change hands are taken away at their target before.
+     * Blocks.
+     *
+     * @param views fresh ones, as {@link #settle} gives them
+     * @return what stays half done although it should not
+     * @throws IOException if the journal cannot be written
+     */
+    public List<Reason> leave(List<NodeView> views) throws IOException {
+        List<Reason> left = remains.removeCopies(MergedView.of(views));
+        cancel();
+        return left;
+    }
+
+    /**
+     * Ends what the servers still do for this operation, before it goes back or is left. Blocks.
+     *
+     * @param views fresh ones
+     * @return how the nodes see the cluster then
+     */
+    public List<NodeView> settle(List<NodeView> views) {
+        return remains.endTasks(views);
+    }
+
+    /** A person has done with the host that was handed over. */
+    public void proceed() {
+        OperationRunner one = runner;
+        if (one != null) {
+            one.proceed();
+        }
+    }
+
+    public void setPace(OperationPace newPace) {
+        pace = newPace;
+        OperationRunner one = runner;
+        if (one != null) {
+            one.pace(newPace);
+        }
+    }
+
+    /** Why it stopped, or could not go on, if no step tells; empty for nothing. */
+    void problem(String words) {
+        problem = words;
+    }
+
+    /** Where it stands. Cheap. */
+    public OperationProgress progress() {
+        return progress.at(pace, problem);
+    }
+
+    /** Gives the journal free. What is not at its end then is left. */
+    @Override
+    public void close() throws IOException {
+        journal.close();
+    }
+}

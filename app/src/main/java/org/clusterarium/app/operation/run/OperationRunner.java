@@ -1,0 +1,351 @@
+package org.clusterarium.app.operation.run;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import org.clusterarium.app.operation.MoveWays;
+import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.StepTime;
+import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepWork;
+import org.clusterarium.app.operation.journal.JournalFile;
+import org.clusterarium.app.operation.move.SourceLanes;
+import org.clusterarium.app.operation.step.Dialect;
+import org.clusterarium.app.operation.step.StepFactory;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationPhase;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationStep;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.StepAdvice;
+import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries an operation out. Every step is in the journal, on the disk, before its first command leaves. One thread runs it
+ * all, the caller's; answers come to it through a queue. A pause may be asked for from anywhere.
+ */
+public final class OperationRunner {
+    private final JournalFile journal;
+    private final RunnerOptions options;
+    private final OperationListener listener;
+    private final StepFactory steps;
+    private final StepTime time;
+    private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
+    private final Map<Integer, StepWork> running = new TreeMap<>();
+    private final SourceLanes lanes;
+    private final int allSlots;
+    private final boolean copies;
+    private OperationState state;
+    /** As it was when steps were last looked for that may begin. */
+    private @Nullable OperationState searched;
+
+    private Map<Integer, StepAdvice> advice = Map.of();
+    private @Nullable OperationEvent wish;
+    private @Nullable IOException unwritable;
+    private int doneSlots;
+    private int foundSlots;
+    /** Slots moved, or found moved, of each step begun, by its number; without those of steps that run. */
+    private final Map<Integer, Integer> partly = new TreeMap<>();
+
+    private long movedKeys;
+    private long foundKeys;
+
+    /**
+     * Moves slots by SETSLOT and MIGRATE, on all servers.
+     *
+     * @param now the cluster as its nodes describe themselves: addresses, and the masters who are told of new owners
+     */
+    public OperationRunner(
+            OperationMeans means,
+            JournalFile journal,
+            OperationState state,
+            ClusterTopology now,
+            RunnerOptions options,
+            OperationListener listener) {
+        this(means, journal, state, now, ServerSkills.LEAST, options, listener);
+    }
+
+    /** @param skills by which slots are moved */
+    OperationRunner(
+            OperationMeans means,
+            JournalFile journal,
+            OperationState state,
+            ClusterTopology now,
+            ServerSkills skills,
+            RunnerOptions options,
+            OperationListener listener) {
+        Plan plan = state.operation().plan();
+        this.allSlots = plan.movedSlots().size();
+        this.journal = journal;
+        this.state = state;
+        this.options = options;
+        this.listener = listener;
+        this.time = means.time();
+        MoveWays ways = skills.ways(now, plan, means.secrets());
+        this.lanes = new SourceLanes(means.gateway(), ways, options, inbox::add);
+        this.copies = skills.canRelay();
+        this.steps = new StepFactory(
+                new StepTools(means, ways, skills, options, lanes.throttle(), inbox::add),
+                Dialect.of(now.shape()),
+                lanes,
+                state.operation());
+    }
+
+    /**
+     * Runs the operation until it is done, has failed, or was paused. Blocks.
+     *
+     * @return where it stands then
+     * @throws IOException if the journal cannot be written; what was under way has come to a safe point
+     */
+    public OperationState run() throws IOException {
+        if (copies && !state.copies()) {
+            note(new OperationEvent.Copying());
+        }
+        startReady();
+        tell();
+        while (!running.isEmpty()) {
+            work();
+            noteWishes();
+            startReady();
+            // only now: a step that waits for a person sends nothing, so that no answer would tell of it later
+            tell();
+        }
+        if (unwritable != null) {
+            throw unwritable;
+        }
+        return state;
+    }
+
+    /**
+     * Goes on with an operation that was interrupted, paused or has failed. Blocks, and ends as {@link #run()} does.
+     *
+     * @param recovery from fresh views
+     * @throws RefusedException if a step is blocked
+     */
+    public OperationState resume(Recovery recovery) throws IOException {
+        Map<Integer, StepAdvice> byStep = new TreeMap<>();
+        for (StepAdvice one : recovery.steps()) {
+            boolean isOver = state.status(one.step().number()) == StepStatus.DONE;
+            if (!isOver && one.verdict() == StepAdvice.Verdict.BLOCKED) {
+                Reason why = one.reason().orElseThrow();
+                throw new RefusedException(
+                        "Step " + (one.step().number() + 1) + " cannot be carried out: " + why.text(), why);
+            }
+            byStep.put(one.step().number(), one);
+        }
+        advice = byStep;
+        foundSlots = state.steps(StepStatus.DONE).stream()
+                .mapToInt(OperationRunner::slots)
+                .sum();
+        note(new OperationEvent.Resume());
+        return run();
+    }
+
+    /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
+    public void pause() {
+        inbox.add(() -> wish = wish == null ? new OperationEvent.Pause() : wish);
+    }
+
+    /** Asks for the end at the next safe point; what was moved stays moved. Safe to call from any thread. */
+    public void cancel() {
+        inbox.add(() -> wish = new OperationEvent.Cancel());
+    }
+
+    /** Where the operation stands; for its caller, after it has stopped. */
+    OperationState state() {
+        return state;
+    }
+
+    /** A person has done with the host that was handed over. Safe to call from any thread; does nothing when none was. */
+    public void proceed() {
+        inbox.add(() -> running.values().forEach(StepWork::proceed));
+    }
+
+    /** From now on, until another is chosen. Safe to call from any thread. */
+    public void pace(OperationPace pace) {
+        inbox.add(() -> {
+            lanes.pace(pace);
+            if (!pace.equals(state.pace())) {
+                note(new OperationEvent.Paced(pace.keysPerSecond()));
+            }
+        });
+    }
+
+    private void noteWishes() {
+        OperationEvent wanted = wish;
+        if (wanted == null) {
+            return;
+        }
+        wish = null;
+        boolean isCancelled = state.phase() == OperationPhase.CANCELLING || state.phase() == OperationPhase.CANCELLED;
+        if (!(isCancelled && wanted instanceof OperationEvent.Pause)) {
+            if (unwritable == null) {
+                note(wanted);
+            }
+            stopRunning();
+        }
+    }
+
+    private void stopRunning() {
+        running.values().forEach(StepWork::stop);
+        // a step that waits for a person has sent nothing, so that no answer would wake this thread
+        inbox.add(() -> {});
+    }
+
+    /** Only what happened to steps makes others ready. */
+    private void startReady() {
+        boolean again = state != searched;
+        while (again && unwritable == null) {
+            again = false;
+            for (OperationStep step : state.ready(options.lanes())) {
+                if (!note(new OperationEvent.Begun(step.number()))) {
+                    return;
+                }
+                Optional<PlanStep> todo = whatToDo(step);
+                if (todo.isPresent()) {
+                    start(step.number(), todo.get());
+                } else {
+                    note(new OperationEvent.Done(step.number()));
+                    again = true;
+                }
+            }
+        }
+        searched = state;
+    }
+
+    private void start(int number, PlanStep step) {
+        List<NodeId> departed = state.operation().steps().stream()
+                .filter(before -> before.number() < number)
+                .flatMap(before ->
+                        before.step() instanceof PlanStep.Forget forget ? Stream.of(forget.node()) : Stream.empty())
+                .toList();
+        running.put(number, steps.begin(step, departed, state.notes()));
+    }
+
+    /** Empty if recovery has found the step done. */
+    private Optional<PlanStep> whatToDo(OperationStep step) {
+        StepAdvice known = advice.get(step.number());
+        if (known == null) {
+            return Optional.of(step.step());
+        }
+        int found = slots(step) - (known.isOpen() ? slots(known.resumeAs()) : 0);
+        foundSlots += found;
+        partly.put(step.number(), found);
+        return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
+    }
+
+    private void work() throws IOException {
+        try {
+            time.next(inbox).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted", e);
+        }
+        for (Runnable more = inbox.poll(); more != null; more = inbox.poll()) {
+            more.run();
+        }
+        // numbers, not entries: those of a TreeMap take over others' contents when one is removed
+        for (int number : new ArrayList<>(running.keySet())) {
+            StepWork step = Objects.requireNonNull(running.get(number));
+            step.send();
+            step.takeNotes().forEach(this::note);
+            if (step.isFinished()) {
+                running.remove(number);
+                finish(number, step);
+            }
+        }
+        lanes.send();
+    }
+
+    private void finish(int number, StepWork step) {
+        doneSlots += step.doneSlots();
+        partly.merge(number, step.doneSlots(), Integer::sum);
+        movedKeys += step.movedKeys();
+        foundKeys += step.foundKeys();
+        if (step.isComplete()) {
+            note(new OperationEvent.Done(number));
+        } else if (step.failure().isEmpty()) {
+            note(new OperationEvent.Stopped(number));
+        } else {
+            note(new OperationEvent.Failed(number, step.failure().orElseThrow()));
+        }
+    }
+
+    private void tell() {
+        int slots = doneSlots;
+        Map<Integer, Integer> byStep = new TreeMap<>(partly);
+        long keys = movedKeys;
+        long found = foundKeys;
+        long expected = 0;
+        boolean waits = false;
+        double travelling = 0;
+        Optional<Reason> awaited = Optional.empty();
+        for (Map.Entry<Integer, StepWork> one : running.entrySet()) {
+            StepWork step = one.getValue();
+            awaited = awaited.or(step::awaited);
+            slots += step.doneSlots();
+            byStep.merge(one.getKey(), step.doneSlots(), Integer::sum);
+            keys += step.movedKeys();
+            found += step.foundKeys();
+            expected += step.expectedKeys();
+            waits |= step.waitsForPerson();
+            travelling += step.travelling();
+        }
+        listener.progressed(new OperationListener.Progress(
+                state,
+                slots,
+                foundSlots,
+                allSlots,
+                byStep,
+                new OperationListener.Keys(keys, found, expected),
+                travelling,
+                waits,
+                awaited));
+    }
+
+    private static int slots(OperationStep step) {
+        return slots(step.step());
+    }
+
+    private static int slots(PlanStep step) {
+        return step instanceof PlanStep.MoveSlots moved ? moved.move().slots().size() : 0;
+    }
+
+    /** After the journal has become unwritable nothing begins any more, and what is open is brought to its end. */
+    private boolean note(OperationEvent event) {
+        OperationState after = state.after(event);
+        if (unwritable == null) {
+            try {
+                journal.append(event, System.currentTimeMillis());
+            } catch (IOException e) {
+                unwritable = e;
+                stopRunning();
+            }
+        }
+        boolean mustBeWritten = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Copying;
+        if (unwritable == null || !mustBeWritten) {
+            state = after;
+        }
+        if (unwritable != null && !mustBeWritten) {
+            journal.owe(event, System.currentTimeMillis());
+        }
+        return unwritable == null;
+    }
+}

@@ -1,0 +1,490 @@
+package org.clusterarium.app.operation.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.journal.JournalFile;
+import org.clusterarium.app.operation.journal.OperationJournals;
+import org.clusterarium.app.operation.preflight.MoveRisks;
+import org.clusterarium.app.operation.preflight.Preflight;
+import org.clusterarium.app.operation.step.BackupScan;
+import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.survey.JoinCandidates;
+import org.clusterarium.app.servers.survey.NodeInvestigator;
+import org.clusterarium.app.servers.survey.OutsideServer;
+import org.clusterarium.app.servers.watch.SessionAccess;
+import org.clusterarium.app.servers.watch.SessionWork;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.model.keyspace.KeyInventory;
+import org.clusterarium.model.keyspace.KeyOrigin;
+import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.operation.ClusterSurvey;
+import org.clusterarium.model.operation.LeftOperation;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.plan.BackupContent;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlannedNode;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Operations of one session: at most one is under way, on a thread of its own; what the command line does, it does by the same course. */
+public final class OperationService implements SessionWork {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
+    private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(15);
+
+    private final SessionAccess place;
+    private final OperationMeans means;
+    private final OperationJournals journals;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    /** An operation either goes on or is cancelled, not both at once. */
+    private final Object turn = new Object();
+
+    private @Nullable OperationRun course;
+    private @Nullable Thread running;
+    private boolean starting;
+    private boolean closed;
+
+    public OperationService(SessionAccess place, OperationMeans means, OperationJournals journals) {
+        this.place = place;
+        this.means = means;
+        this.journals = journals;
+    }
+
+    /** On the servers of a session. Backups go to a folder beside that of the journals. */
+    public static SessionWork on(SessionAccess place, Path journals) {
+        OperationMeans means = new OperationMeans(
+                place.gateway().carryingOut(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
+        return new OperationService(
+                place, means, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
+    }
+
+    /** The same for a lab, whose journals end with it. */
+    public static SessionWork onLab(SessionAccess place) {
+        return on(place, place.guide().ownFolder().orElseThrow().resolve("operations"));
+    }
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures) {
+        return survey(measures, SurveyProgress.NONE);
+    }
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
+        return async(() -> place.survey(measures, progress));
+    }
+
+    @Override
+    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+        return async(() -> MoveRisks.of(means, plan, MergedView.of(views()), progress));
+    }
+
+    @Override
+    public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
+        return async(() -> questions.apply(new NodeInvestigator(
+                new NodeInvestigator.Ways(place.gateway(), place.secrets()),
+                place.guide().nodes())));
+    }
+
+    @Override
+    public CompletionStage<KeyInventory> keySpace(KeyOrigin origin, ReadingProgress progress) {
+        KeySpaceReading reading = new KeySpaceReading(progress);
+        return async(() -> switch (origin) {
+            case KeyOrigin.Files files -> reading.ofFiles(files);
+            case KeyOrigin.Servers servers ->
+                reading.ofServers(
+                        servers, place.survey(Set.of(), SurveyProgress.NONE).picture(), place.gateway());
+        });
+    }
+
+    @Override
+    public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
+        return async(() -> ConfigurationChange.plan(
+                place.gateway().watcher(),
+                place.survey(Set.of(), SurveyProgress.NONE).picture(),
+                place.look().stream()
+                        .filter(node -> nodes.contains(node.address().hostAndPort()))
+                        .toList(),
+                option,
+                value));
+    }
+
+    @Override
+    public CompletionStage<EmptyNode> candidate(NodeAddress address) {
+        return async(() -> {
+            place.gateway().logInAsUsual(address);
+            return newcomers().ask(MergedView.of(MemberViews.of(place.look())), address, place.guide()::hostOf);
+        });
+    }
+
+    @Override
+    public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
+        return async(() -> {
+            boolean isMember = place.guide().nodes().stream()
+                    .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
+            // a member keeps its login; the planner refuses it as a source
+            return isMember
+                    ? OutsideServer.databases(place.gateway().watcher(), source)
+                    : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
+        });
+    }
+
+    @Override
+    public CompletionStage<BackupContent> backup(String folder) {
+        return async(() -> BackupScan.of(folder.isEmpty() ? means.backups() : Path.of(folder))
+                .content());
+    }
+
+    private JoinCandidates newcomers() {
+        return new JoinCandidates(place.gateway().watcher(), place.guide().routes(), place.guide()::reachedAt);
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+        return begin(() -> {
+            List<NodeView> views = views();
+            ClusterTopology now = MergedView.of(views);
+            journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
+            Preflight.require(plan, views);
+            if (plan.kind() == PlanKind.CREATE) {
+                requireEmpty(plan);
+            }
+            OperationRun next =
+                    OperationRun.begin(means, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+            return launch(next, next.leg(now));
+        });
+    }
+
+    @Override
+    public synchronized Optional<OperationProgress> current() {
+        return Optional.ofNullable(course).map(OperationRun::progress);
+    }
+
+    @Override
+    public void pause() {
+        known().ifPresent(OperationRun::pause);
+    }
+
+    @Override
+    public void resume() {
+        OperationRun one;
+        synchronized (this) {
+            one = course;
+            if (one == null || one.isOver() || starting || running != null && !one.hasFailed()) {
+                return;
+            }
+            starting = true;
+        }
+        async(() -> goOn(one)).whenComplete((progress, failure) -> {
+            synchronized (this) {
+                starting = false;
+            }
+            if (failure != null) {
+                one.problem(Failures.message(failure));
+            }
+        });
+    }
+
+    private OperationProgress goOn(OperationRun one) throws IOException, InterruptedException {
+        requireMayChange();
+        endWaiting(one);
+        List<NodeView> views = views();
+        synchronized (turn) {
+            return one.isOver() ? one.progress() : launch(one, one.leg(views));
+        }
+    }
+
+    /** What has failed may still wait for the successor of a master; the person has decided otherwise. */
+    private void endWaiting(OperationRun one) throws InterruptedException {
+        Thread last;
+        synchronized (this) {
+            last = running;
+        }
+        if (last != null && one.hasFailed()) {
+            one.pause();
+            last.join();
+        }
+    }
+
+    @Override
+    public void cancel() {
+        known().ifPresent(one -> async(() -> {
+                    endWaiting(one);
+                    synchronized (turn) {
+                        one.cancel();
+                        release(one);
+                    }
+                    return one.state();
+                })
+                .exceptionally(failure -> {
+                    one.problem(Failures.message(failure));
+                    return one.state();
+                }));
+    }
+
+    @Override
+    public void setPace(OperationPace pace) {
+        known().ifPresent(one -> one.setPace(pace));
+    }
+
+    @Override
+    public void proceed() {
+        known().ifPresent(OperationRun::proceed);
+    }
+
+    @Override
+    public CompletionStage<List<LeftOperation>> left() {
+        return async(() -> {
+            List<NodeView> views = views();
+            List<LeftOperation> left = new ArrayList<>();
+            for (Path path : journals.unfinished(MergedView.of(views))) {
+                if (!JournalFile.isInUse(path)) {
+                    OperationState state = OperationRun.left(path);
+                    left.add(new LeftOperation(
+                            state, JournalFile.startedMillis(path), RecoveryAdvisor.advise(state, views)));
+                }
+            }
+            return List.copyOf(left);
+        });
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace) {
+        return begin(() -> {
+            List<NodeView> views = views();
+            OperationRun one = reopen(id, MergedView.of(views), pace);
+            OperationRun.Leg leg;
+            try {
+                leg = one.leg(views);
+            } catch (RuntimeException refused) {
+                // otherwise it could not be resumed when what is missing is there
+                giveFree(one);
+                throw refused;
+            }
+            return launch(one, leg);
+        });
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> rollBackLeft(String id, OperationPace pace) {
+        return begin(() -> {
+            List<NodeView> found = views();
+            try (OperationRun one = reopen(id, MergedView.of(found), pace)) {
+                List<NodeView> views = one.settle(found);
+                ClusterTopology now = MergedView.of(views);
+                Recovery recovery = one.recovery(views);
+                if (recovery.wayBack().isEmpty()) {
+                    one.leave(views);
+                    return one.progress();
+                }
+                OperationRun back = one.wayBack(journals, recovery, now, OperationListener.NONE);
+                return launch(back, back.leg(now));
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> leave(String id) {
+        return async(() -> {
+                    List<NodeView> views = views();
+                    try (OperationRun one = reopen(id, MergedView.of(views), OperationPace.FULL)) {
+                        one.leave(one.settle(views));
+                        return one.state();
+                    }
+                })
+                .thenAccept(state -> {});
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running != null;
+    }
+
+    @Override
+    public void close() {
+        Thread thread;
+        OperationRun last;
+        synchronized (this) {
+            closed = true;
+            thread = running;
+            last = course;
+        }
+        try {
+            if (thread != null && last != null) {
+                last.pause();
+                if (!thread.join(PATIENCE_AT_THE_END)) {
+                    LOG.warn("No safe point was reached in time; the next start finds {}", last.journal());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (last != null) {
+            giveFree(last);
+        }
+        threads.shutdown();
+    }
+
+    private OperationProgress launch(OperationRun one, OperationRun.Leg leg) {
+        Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
+            try {
+                leg.run();
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
+                one.problem(Failures.message(e));
+            } finally {
+                stopped(one);
+            }
+        });
+        synchronized (this) {
+            if (closed || running != null) {
+                giveFree(one);
+                throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
+            }
+            OperationRun before = course;
+            if (before != null && before != one) {
+                giveFree(before);
+            }
+            course = one;
+            running = thread;
+        }
+        one.problem("");
+        thread.start();
+        return one.progress();
+    }
+
+    private void stopped(OperationRun one) {
+        synchronized (this) {
+            running = null;
+        }
+        release(one);
+        place.guide().refresh();
+    }
+
+    private void release(OperationRun one) {
+        if (one.isOver()) {
+            giveFree(one);
+        }
+    }
+
+    private static void giveFree(OperationRun one) {
+        try {
+            one.close();
+        } catch (IOException e) {
+            LOG.warn("The journal {} could not be closed", one.journal(), e);
+        }
+    }
+
+    /** Work after which another operation is under way; refused while one is. */
+    private CompletionStage<OperationProgress> begin(Callable<OperationProgress> work) {
+        return async(() -> {
+            requireMayChange();
+            synchronized (this) {
+                OperationRun last = course;
+                if (starting || running != null) {
+                    throw new RefusedException(PlanObstacle.UNDER_WAY);
+                }
+                if (last != null && !last.isOver()) {
+                    throw new RefusedException(PlanObstacle.STOPPED_ON_ITS_WAY);
+                }
+                starting = true;
+            }
+            try {
+                return work.call();
+            } finally {
+                synchronized (this) {
+                    starting = false;
+                }
+            }
+        });
+    }
+
+    private void requireMayChange() {
+        if (place.gateway().mode() == ConnectionMode.OBSERVE) {
+            throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
+        }
+    }
+
+    /** The nodes of a cluster to be know nothing of each other: each is asked by itself. */
+    private void requireEmpty(Plan plan) {
+        for (PlannedNode node : plan.nodes()) {
+            NodeAddress way = place.guide().routes().reachable(node.address());
+            if (!newcomers().ask(way, known -> node.host()).id().equals(node.id())) {
+                throw new RefusedException(
+                        PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+            }
+        }
+    }
+
+    private OperationRun reopen(String id, ClusterTopology now, OperationPace pace) throws IOException {
+        for (Path path : journals.unfinished(now)) {
+            if (JournalFile.id(path).equals(id)) {
+                return OperationRun.reopen(means, path, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+            }
+        }
+        throw new RefusedException(PlanObstacle.NOT_LEFT, id);
+    }
+
+    private List<NodeView> views() {
+        List<NodeView> views = MemberViews.of(place.look());
+        if (views.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
+        }
+        return views;
+    }
+
+    private synchronized Optional<OperationRun> known() {
+        return Optional.ofNullable(course);
+    }
+
+    private <T> CompletableFuture<T> async(Callable<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            threads.execute(() -> {
+                try {
+                    result.complete(work.call());
+                } catch (Exception e) {
+                    result.completeExceptionally(
+                            e instanceof IllegalStateException ? e : new IllegalStateException(Failures.message(e), e));
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Nothing begins after the end", e);
+            result.completeExceptionally(new RefusedException(PlanObstacle.CONNECTION_CLOSED));
+        }
+        return result;
+    }
+}

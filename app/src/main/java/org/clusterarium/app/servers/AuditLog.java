@@ -1,0 +1,251 @@
+package org.clusterarium.app.servers;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.CommandText;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down every command that may change a server, before a byte of it is sent, and what became of it: one JSON object per line, one
+ * file per month, appended by any number of processes, readable by this user only. Holds no secrets and no keys. A command that cannot
+ * be written down is not sent.
+ */
+public final class AuditLog implements ExchangeListener {
+    private static final int MONTH = "yyyy-MM".length();
+    private static final int LONGEST_OUTCOME = 300;
+
+    private final Path folder;
+    private volatile ConnectionSettings connection;
+    private final String person;
+    private final Clock clock;
+    private final String session;
+    private @Nullable FileChannel open;
+    private @Nullable Path openFile;
+
+    /** @param person the user of the operating system */
+    public AuditLog(Path folder, ConnectionSettings connection, String person, Clock clock) {
+        this.folder = folder;
+        this.connection = connection;
+        this.person = person;
+        this.clock = clock;
+        this.session = Long.toString(clock.millis(), Character.MAX_RADIX);
+    }
+
+    /** From now on records the name and the label of the saved connection that leads to the same servers. */
+    public void knownAs(ConnectionSettings saved) {
+        connection = saved.withUser(connection.user());
+    }
+
+    /** Where the next line goes. */
+    public Path file() {
+        return file(clock.instant().toString());
+    }
+
+    /** @param time in ISO 8601, which begins with year and month */
+    private Path file(String time) {
+        return folder.resolve("audit-" + time.substring(0, MONTH) + ".jsonl");
+    }
+
+    /**
+     * To be called before a connection may change anything.
+     *
+     * @throws IllegalStateException if changes could not be recorded
+     */
+    public void beforeOperating() {
+        write(line("mode").put("mode", ConnectionMode.OPERATE.name()));
+    }
+
+    /**
+     * One line for all: a move of slots sends thousands per second.
+     *
+     * @throws IllegalStateException if the line cannot be written
+     */
+    @Override
+    public void sendingAll(List<Exchange> exchanges) {
+        List<NodeCommand> changing = new ArrayList<>(exchanges.size());
+        Exchange first = null;
+        for (Exchange exchange : exchanges) {
+            if (exchange.changes()) {
+                first = first == null ? exchange : first;
+                changing.add(exchange.command());
+            }
+        }
+        if (first == null) {
+            return;
+        }
+        List<String> commands = CommandText.ofAll(changing);
+        AuditLine line = line("sent");
+        if (commands.size() == 1) {
+            line.put("command", commands.get(0));
+        }
+        line.put("mode", first.mode().name())
+                .put("node", first.node().hostAndPort())
+                .put("number", first.number());
+        if (commands.size() > 1) {
+            line.put("commands", commands);
+        }
+        write(line);
+    }
+
+    /** One line for all, with one outcome when all are the same. */
+    @Override
+    public void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
+        List<String> outcomes = new ArrayList<>(exchanges.size());
+        Exchange first = null;
+        boolean isOne = true;
+        for (int i = 0; i < exchanges.size(); i++) {
+            if (exchanges.get(i).changes()) {
+                first = first == null ? exchanges.get(i) : first;
+                outcomes.add(outcome(exchanges.get(i).command(), replies.get(i)));
+                isOne &= outcomes.getLast().equals(outcomes.get(0));
+            }
+        }
+        if (first == null) {
+            return;
+        }
+        AuditLine line = line("answered").put("node", first.node().hostAndPort());
+        if (isOne) {
+            line.put("outcome", outcomes.get(0));
+        }
+        line.put("number", first.number());
+        if (outcomes.size() > 1) {
+            line.put("count", outcomes.size());
+        }
+        if (!isOne) {
+            line.put("outcomes", outcomes);
+        }
+        try {
+            write(line);
+        } catch (IllegalStateException e) {
+            LoggerFactory.getLogger(AuditLog.class).warn("An outcome was not recorded: {}", e.getMessage());
+        }
+    }
+
+    private static String outcome(NodeCommand command, NodeReply reply) {
+        String text = switch (reply) {
+            case NodeReply.Failure failure -> failure.message();
+            case NodeReply.Unreachable lost -> "unknown: " + lost.reason();
+            case NodeReply.Text done
+            when done.bytes().length < LONGEST_OUTCOME && !CommandPolicy.tellsValues(command) -> done.utf8();
+            default -> "done";
+        };
+        return text.length() <= LONGEST_OUTCOME ? text : text.substring(0, LONGEST_OUTCOME) + "…";
+    }
+
+    private AuditLine line(String event) {
+        return new AuditLine(Instant.ofEpochMilli(clock.millis()))
+                .put("event", event)
+                .put("who", person)
+                .put("connection", connection.name())
+                .put("label", connection.label().name())
+                .put("user", connection.user().isEmpty() ? "default" : connection.user())
+                .put("session", session);
+    }
+
+    private synchronized void write(AuditLine line) {
+        Path file = file(line.time());
+        try {
+            OwnerOnly.write(channel(file), line.end());
+        } catch (IOException e) {
+            // opened again, it gets the end of a line that was cut off
+            openFile = null;
+            RefusedException refused =
+                    new RefusedException(PlanObstacle.NO_AUDIT, file.toString(), String.valueOf(e.getMessage()));
+            refused.initCause(e);
+            throw refused;
+        }
+    }
+
+    /** Stays open from line to line: a move of slots writes thousands per second. */
+    private FileChannel channel(Path file) throws IOException {
+        FileChannel known = open;
+        if (known != null && known.isOpen() && file.equals(openFile) && Files.exists(file)) {
+            return known;
+        }
+        if (known != null) {
+            known.close();
+        }
+        FileChannel opened = OwnerOnly.append(file);
+        open = opened;
+        openFile = file;
+        return opened;
+    }
+
+    /** A JSON object in one line, put together as text: a move of slots writes thousands, and a program that runs for a second has no time for a mapper. */
+    static final class AuditLine {
+        private final JsonStringEncoder encoder = JsonStringEncoder.getInstance();
+        private final StringBuilder text = new StringBuilder("{");
+        private final String time;
+
+        /** @param time of what the line tells, its first field */
+        AuditLine(Instant time) {
+            this.time = time.toString();
+            put("time", this.time);
+        }
+
+        /** In ISO 8601, UTC. */
+        String time() {
+            return time;
+        }
+
+        AuditLine put(String name, String value) {
+            name(name);
+            quote(value);
+            return this;
+        }
+
+        AuditLine put(String name, long value) {
+            name(name);
+            text.append(value);
+            return this;
+        }
+
+        AuditLine put(String name, List<String> values) {
+            name(name);
+            char before = '[';
+            for (String value : values) {
+                text.append(before);
+                quote(value);
+                before = ',';
+            }
+            text.append(']');
+            return this;
+        }
+
+        private void name(String name) {
+            if (text.length() > 1) {
+                text.append(',');
+            }
+            quote(name);
+            text.append(':');
+        }
+
+        private void quote(String value) {
+            text.append('"');
+            encoder.quoteAsString(value, text);
+            text.append('"');
+        }
+
+        /** The whole line with its end, as UTF-8. */
+        byte[] end() {
+            return text.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        }
+    }
+}

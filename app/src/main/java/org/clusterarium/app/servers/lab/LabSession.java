@@ -1,0 +1,237 @@
+package org.clusterarium.app.servers.lab;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.RecentCommands;
+import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.key.KeyWork;
+import org.clusterarium.app.servers.survey.SentinelSurvey;
+import org.clusterarium.app.servers.watch.ClusterSession;
+import org.clusterarium.app.servers.watch.PollPlan;
+import org.clusterarium.app.servers.watch.PollRhythm;
+import org.clusterarium.app.servers.watch.SentinelWatch;
+import org.clusterarium.app.servers.watch.SessionAccess;
+import org.clusterarium.app.servers.watch.SessionConsole;
+import org.clusterarium.app.servers.watch.SessionWork;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.observe.MemberFilter;
+import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.simulator.lab.EmbeddedLab;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.workload.ProbeOptions;
+import org.clusterarium.simulator.workload.ProbeWorkload;
+import org.clusterarium.simulator.workload.WriteCheck;
+
+/**
+ * An embedded lab that is being watched: its nodes, the same gateway and poller that a remote cluster would get, and the probe workload.
+ * Acknowledged writes are checked by themselves whenever the lab is whole again after a fault.
+ */
+public final class LabSession implements AutoCloseable {
+    /** A lab whose masters take no writes is shown nevertheless. */
+    private static final int FIRST_WRITE_SECONDS = 5;
+
+    private final EmbeddedLab lab;
+    private final ProbeWorkload probe;
+    private final ClusterSession cluster;
+    private final Optional<SessionWork> work;
+    private final Optional<SentinelWatch> watch;
+    private final ReplicationLens replication = new ReplicationLens();
+    private final Quiet quiet;
+
+    private LabSession(String name, EmbeddedLab lab, List<String> masterNames, Optional<SessionWork.Maker> worker) {
+        this.lab = lab;
+        List<NodeAddress> sentinels =
+                lab.sentinels().stream().map(LabNode::address).toList();
+        ProbeOptions writes = ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN);
+        this.probe = sentinels.isEmpty()
+                ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
+                : ProbeWorkload.start(sentinels, masterNames, writes, lab::nowMicros);
+        RecentCommands log = new RecentCommands(lab::nowMicros, "");
+        LettuceClusterGateway gateway = new LettuceClusterGateway(
+                GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)
+                        .through(new LabTunnel(lab))
+                        .withListener(log));
+        this.watch = sentinels.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SentinelWatch(
+                        new SentinelWatch.Sources(sentinels, Optional::empty),
+                        gateway,
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), lab::nowMicros),
+                        () -> AddressMap.EMPTY,
+                        lab::nowMicros,
+                        lab.timeline()::append,
+                        this::refresh));
+        this.cluster = new ClusterSession(
+                new ClusterSession.Identity(
+                        name, DeploymentKind.EMBEDDED_LAB, Optional.of(new Faults()), lab.timeline(), log),
+                gateway.watcher(),
+                new PollPlan(
+                        lab::seeds,
+                        PollRhythm.LAB,
+                        (id, announced) -> announced,
+                        reachable -> reachable,
+                        answers ->
+                                MonitoredGroups.of(replication.look(MemberFilter.withoutRemoved(answers)), watched())),
+                lab::nowMicros,
+                this::surroundings);
+        cluster.watchedBy(this::watched);
+        cluster.offer(new SessionConsole(gateway));
+        quiet = new Quiet(lab.nowMicros());
+        lab.timeline().setOnTurn(this::happened);
+        cluster.onTouch(this::touched);
+        this.work = worker.map(maker -> maker.on(new SessionAccess(
+                gateway,
+                SecretSupplier.NONE,
+                new LabGuide(lab::nodes, lab.folder(), this::refresh, this::watched),
+                lab::nowMicros)));
+        work.ifPresent(cluster::offer);
+        cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
+        WriteCheck check = new WriteCheck(probe::verify);
+        cluster.onSnapshot(snapshot -> {
+            check.consider(snapshot, cluster.timeline());
+            rest(quiet.isAt(lab.nowMicros()));
+        });
+    }
+
+    private void touched(boolean isUntouched) {
+        quiet.untouched(isUntouched);
+        if (!isUntouched) {
+            rest(false);
+        }
+    }
+
+    private void happened() {
+        quiet.event(lab.nowMicros());
+        rest(false);
+        refresh();
+    }
+
+    private void rest(boolean isResting) {
+        probe.rest(isResting);
+        cluster.rest(isResting);
+    }
+
+    private void refresh() {
+        cluster.refresh();
+    }
+
+    /**
+     * Starts a lab and begins to watch it; returns when every node says {@code cluster_state:ok} and the first write was taken.
+     *
+     * @param name shown in the deployment picker
+     * @throws LabStartException with the reason and a way out; nothing is left behind then
+     */
+    public static LabSession start(String name, LabOptions options) throws LabStartException {
+        return start(name, options, Optional.empty());
+    }
+
+    /**
+     * The same for who wants to work on it too.
+     *
+     * @param worker makes the work, which the session ends
+     */
+    public static LabSession start(String name, LabOptions options, Optional<SessionWork.Maker> worker)
+            throws LabStartException {
+        LabSession session = new LabSession(name, EmbeddedLab.start(options), options.masterNames(), worker);
+        session.watch.ifPresent(SentinelWatch::start);
+        session.cluster.start();
+        if (options.isFormed()) {
+            // a user who breaks something right away wants to see how long writes are down
+            session.probe
+                    .firstWrite()
+                    .toCompletableFuture()
+                    .copy()
+                    .completeOnTimeout(null, FIRST_WRITE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
+        return session;
+    }
+
+    private SentinelReports watched() {
+        return watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+    }
+
+    /** The deployment to show. */
+    public ClusterSession cluster() {
+        return cluster;
+    }
+
+    /** Client addresses of all nodes, in the order of host and port. */
+    public List<NodeAddress> addresses() {
+        return lab.seeds();
+    }
+
+    /** Injects a fault and polls at once when it is in force; as {@link org.clusterarium.model.deployment.Lab#inject}. */
+    public CompletionStage<Void> inject(Fault fault) {
+        happened();
+        CompletionStage<Void> done = lab.inject(fault);
+        done.whenComplete((nothing, failure) -> refresh());
+        return done;
+    }
+
+    /** Ends watching, writing and the nodes, in this order. Ports are free and files gone when it returns. */
+    @Override
+    public void close() {
+        work.ifPresent(SessionWork::close);
+        watch.ifPresent(SentinelWatch::close);
+        cluster.close();
+        probe.close();
+        lab.close();
+    }
+
+    private Surroundings surroundings() {
+        Map<NodeId, Surroundings.NodeProcess> processes = new LinkedHashMap<>();
+        for (LabNode node :
+                Stream.concat(lab.nodes().stream(), lab.sentinels().stream()).toList()) {
+            processes.put(node.id(), new Surroundings.NodeProcess(node.host(), node.state(), node.sinceMicros()));
+        }
+        return new Surroundings(lab.hosts(), processes, probe.report());
+    }
+
+    /** The port of the lab; who changes it sees it at once. */
+    private final class Faults implements Lab {
+        @Override
+        public CompletionStage<Void> inject(Fault fault) {
+            return LabSession.this.inject(fault);
+        }
+
+        @Override
+        public List<LabNode> nodes() {
+            return lab.nodes();
+        }
+
+        @Override
+        public CompletionStage<NodeAddress> startNode(String host) {
+            return lab.startNode(host);
+        }
+
+        @Override
+        public void closeBorder() {
+            lab.closeBorder();
+        }
+
+        @Override
+        public Reach reach(NodeAddress server) {
+            return lab.reach(server);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package org.clusterarium.app.servers.survey;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.clusterarium.app.servers.WorkGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.ClientConnection;
+import org.clusterarium.model.investigate.HotKey;
+import org.clusterarium.model.investigate.HotKeySearch;
+import org.clusterarium.model.investigate.HotKeys;
+import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.RequestSample;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Finds the keys that clients use most. This costs the servers time, so the connection must be in operate mode, and a person must have agreed. Blocks.
+ */
+final class HotKeyFinder {
+    private static final NodeCommand GET = NodeCommand.of("HOTKEYS", "GET");
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final NodeCommand POLICY = NodeCommand.of("INFO", "memory");
+
+    private final NodeInvestigator questions;
+    private final WorkGateway gateway;
+    private final List<NodeAddress> nodes;
+
+    HotKeyFinder(NodeInvestigator questions, WorkGateway gateway, List<NodeAddress> nodes) {
+        this.questions = questions;
+        this.gateway = gateway;
+        this.nodes = nodes;
+    }
+
+    /** The way that costs the servers least, of those that all of them know. */
+    HotKeys.Way way() {
+        Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
+                .filter(replies -> replies.getFirst().answered())
+                .toList();
+        if (answers.stream().allMatch(replies -> replies.getFirst().isOk())) {
+            return HotKeys.Way.HOTKEYS;
+        }
+        boolean isFrequencyKnown = answers.stream()
+                .allMatch(replies -> InfoParser.parse(replies.getLast().text().orElse(""))
+                        .text("maxmemory_policy")
+                        .filter(policy -> policy.contains("lfu"))
+                        .isPresent());
+        return isFrequencyKnown ? HotKeys.Way.FREQUENCY : HotKeys.Way.MONITOR;
+    }
+
+    HotKeys find(HotKeySearch search) {
+        List<HotKey> keys = switch (search.way()) {
+            case HOTKEYS -> counted(search);
+            case FREQUENCY -> rated(search);
+            case MONITOR -> requested(search);
+        };
+        return new HotKeys(search.way(), keys);
+    }
+
+    private List<HotKey> counted(HotKeySearch search) {
+        List<NodeCommand> start = List.of(NodeCommand.of(
+                "HOTKEYS",
+                "START",
+                "METRICS",
+                "2",
+                "CPU",
+                "NET",
+                "COUNT",
+                Integer.toString(HotKeys.MOST),
+                // ends by itself if this program does not end it
+                "DURATION",
+                Long.toString(search.most().toSeconds() + 1)));
+        Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
+        Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
+        // where another user has begun before, the answer is what was counted since then
+        replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Failure no && !no.forbidsCommand());
+        Set<NodeAddress> begun = questions.useful(start, replies).keySet();
+        waitFor(search);
+        List<NodeAddress> counting = new ArrayList<>(nodes);
+        replies.keySet().stream().filter(node -> !begun.contains(node)).forEach(counting::remove);
+        List<HotKey> keys = new ArrayList<>();
+        Map<NodeAddress, List<NodeReply>> counted = questions.ask(counting, List.of(GET));
+        Map<NodeAddress, List<NodeReply>> after = questions.replies(counting, List.of(WireTraffic.QUESTION));
+        counted.forEach((node, reply) -> {
+            List<HotKey> told = HotKey.parse(node, reply.getFirst());
+            long bytes = told.stream().mapToLong(HotKey::networkBytes).sum();
+            boolean isWrong = begun.contains(node)
+                    && wire(before, node)
+                            .overstatement(wire(after, node), bytes)
+                            .isPresent();
+            keys.addAll(
+                    isWrong
+                            ? told.stream()
+                                    .filter(key -> key.load() > 0)
+                                    .map(HotKey::withoutNetworkBytes)
+                                    .toList()
+                            : told);
+        });
+        questions.replies(begun, List.of(NodeCommand.of("HOTKEYS", "STOP"), NodeCommand.of("HOTKEYS", "RESET")));
+        return keys;
+    }
+
+    private static WireTraffic wire(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
+        return WireTraffic.of(
+                replies.getOrDefault(node, List.of(new NodeReply.Nothing())).getFirst());
+    }
+
+    /** Until the search is stopped, at most so long. */
+    private void waitFor(HotKeySearch search) {
+        long until = System.nanoTime() + search.most().toNanos();
+        while (!search.isStopped().getAsBoolean() && System.nanoTime() < until) {
+            LockSupport.parkNanos(STEP_NANOS);
+        }
+    }
+
+    private List<HotKey> rated(HotKeySearch search) {
+        return onEach(NodeCommand.of("SCAN"), node -> {
+            FrequencyScan scan = new FrequencyScan(gateway.watcher(), node);
+            NodeReply reply = scan.run(search.isStopped());
+            return new Part(node, reply, scan.keys());
+        });
+    }
+
+    private List<HotKey> requested(HotKeySearch search) {
+        KeyPlaces places = questions.ask(nodes.subList(0, 1), List.of(KeyPlaces.QUESTION)).values().stream()
+                .map(replies -> KeyPlaces.parse(replies.getFirst()))
+                .findFirst()
+                .orElse(KeyPlaces.NONE);
+        Map<NodeAddress, List<ClientConnection>> clients = questions.connections();
+        return onEach(NodeCommand.of("MONITOR"), node -> {
+            RequestSample sample = new RequestSample(places, HotKeySearch.ENOUGH);
+            long began = System.nanoTime();
+            NodeReply reply = gateway.monitor(
+                    node,
+                    search.most(),
+                    (bytes, length) -> !search.isStopped().getAsBoolean() && sample.take(bytes, length));
+            return new Part(
+                    node,
+                    reply,
+                    HotKey.of(
+                            node,
+                            sample,
+                            Duration.ofNanos(System.nanoTime() - began),
+                            clients.getOrDefault(node, List.of())));
+        });
+    }
+
+    /** @param reply that tells whether the node did what was asked */
+    private record Part(NodeAddress node, NodeReply reply, List<HotKey> keys) {}
+
+    private List<HotKey> onEach(NodeCommand question, Function<NodeAddress, Part> work) {
+        Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
+        List<HotKey> keys = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            nodes.stream()
+                    .map(node -> CompletableFuture.supplyAsync(() -> work.apply(node), threads))
+                    .toList()
+                    .forEach(part -> {
+                        replies.put(part.join().node(), List.of(part.join().reply()));
+                        keys.addAll(part.join().keys());
+                    });
+        }
+        questions.useful(List.of(question), replies);
+        return keys;
+    }
+}

@@ -1,0 +1,137 @@
+package org.clusterarium.app.servers.survey;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.app.servers.Subscription;
+import org.clusterarium.app.servers.WorkGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SentinelChannels;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Finds the Sentinels that watch a server by the traces that they leave there: their connections carry their names ({@code sentinel.c}, sentinelSetClientName),
+ * and every two seconds each publishes where it is. Blocks.
+ */
+public final class SentinelFinder {
+    /** Where Sentinels listen unless they are told otherwise. */
+    public static final int USUAL_PORT = 26_379;
+
+    private static final long HELLO_MILLIS = 3_000;
+    /** Servers at which greetings are waited for. */
+    private static final int MOST_HEARD = 2;
+
+    private static final int MOST_PORT = 65_535;
+    private static final NodeCommand CLIENTS = NodeCommand.of("CLIENT", "LIST");
+    private static final NodeCommand LISTEN = NodeCommand.of("SUBSCRIBE", SentinelChannels.HELLO);
+    private static final Pattern SENTINEL =
+            Pattern.compile("(?m)^.*\\baddr=\\[?([^\\s\\]]+)]?:[0-9]+ .*\\bname=sentinel-([0-9a-f]{8})-\\S+ ");
+
+    private final WorkGateway gateway;
+
+    public SentinelFinder(WorkGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * Where the Sentinels of a deployment are; none if no server has met one.
+     *
+     * @param servers where they are reached
+     */
+    public List<NodeAddress> at(Collection<NodeAddress> servers) {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        Map<String, NodeAddress> greeted = new ConcurrentHashMap<>();
+        int heard = 0;
+        for (NodeAddress server : servers) {
+            NodeReply reply = gateway.watcher()
+                    .send(server, CLIENTS)
+                    .exceptionally(refused -> new NodeReply.Nothing())
+                    .toCompletableFuture()
+                    .join();
+            Map<String, String> connected = hosts(reply.text().orElse(""));
+            hosts.putAll(connected);
+            // where CLIENT was renamed, Sentinels can still be heard
+            boolean isRenamed = reply instanceof NodeReply.Failure refused
+                    && refused.message().startsWith("ERR unknown command");
+            if (!connected.isEmpty() || isRenamed) {
+                listen(server, hosts, greeted);
+                heard++;
+            }
+            // where writes are paused or refused, greetings are too: then they are heard at another server
+            if (heard == MOST_HEARD || heard > 0 && greeted.keySet().containsAll(hosts.keySet())) {
+                break;
+            }
+        }
+        return found(hosts, greeted);
+    }
+
+    /** Hosts of the Sentinels among the clients of a server, by the beginning of their ids, as CLIENT LIST tells them. */
+    public static Map<String, String> hosts(String clients) {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        Matcher found = SENTINEL.matcher(clients);
+        while (found.find()) {
+            hosts.put(found.group(2), found.group(1));
+        }
+        return hosts;
+    }
+
+    /** Waits until each has greeted. */
+    private void listen(NodeAddress server, Map<String, String> hosts, Map<String, NodeAddress> greeted) {
+        CountDownLatch missing = new CountDownLatch(Math.max(1, hosts.size() - greeted.size()));
+        Optional<Subscription> subscription = gateway.subscribe(
+                server,
+                LISTEN,
+                (channel, message) -> hello(message)
+                        .filter(hello -> greeted.put(hello.id(), hello.address()) == null)
+                        .ifPresent(hello -> missing.countDown()));
+        try {
+            if (subscription.isPresent()) {
+                missing.await(HELLO_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            subscription.ifPresent(Subscription::close);
+        }
+    }
+
+    /** Of those that are not heard, because this user may not subscribe, the usual port is a guess. */
+    private List<NodeAddress> found(Map<String, String> hosts, Map<String, NodeAddress> greeted) {
+        Set<NodeAddress> connected = new LinkedHashSet<>();
+        hosts.forEach((id, host) -> {
+            NodeAddress address = greeted.getOrDefault(id, new NodeAddress(host, USUAL_PORT, 0));
+            if (address.host().equals(host)) {
+                connected.add(address);
+            }
+        });
+        // every client can call itself a Sentinel, and greet in the name of any address if it may publish
+        gateway.watcher().guessed(greeted.values(), false);
+        gateway.watcher().guessed(connected, false);
+        Set<NodeAddress> found = new LinkedHashSet<>(connected);
+        found.addAll(greeted.values());
+        return new ArrayList<>(found);
+    }
+
+    private record Hello(String id, NodeAddress address) {}
+
+    /** {@code ip,port,id,epoch,name,…}. */
+    private static Optional<Hello> hello(String message) {
+        String[] fields = message.split(",");
+        boolean isHello = fields.length >= 8 && fields[1].matches("[1-9][0-9]{0,4}") && fields[2].length() >= 8;
+        return isHello && Integer.parseInt(fields[1]) <= MOST_PORT
+                ? Optional.of(new Hello(
+                        fields[2].substring(0, 8), new NodeAddress(fields[0], Integer.parseInt(fields[1]), 0)))
+                : Optional.empty();
+    }
+}

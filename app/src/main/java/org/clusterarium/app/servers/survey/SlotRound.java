@@ -1,0 +1,125 @@
+package org.clusterarium.app.servers.survey;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.SlotReadings.Gap;
+
+/** One walk over the slots of all masters: a few slots of one, then a few of the next. Who falls silent is left out until the next walk. */
+final class SlotRound {
+    /** Slots that are asked for together. */
+    static final int STRETCH = 64;
+
+    private final SlotBoard board;
+    private final LongSupplier nowMicros;
+    private final NodeTroubles troubles;
+    private final NodeQuestions questions;
+    private final Set<NodeAddress> withoutStats = new HashSet<>();
+
+    /** A master and its slots. */
+    record Owner(NodeAddress reachable, SlotSet slots) {}
+
+    SlotRound(SlotBoard board, ClusterGateway watcher, QuestionPace pace, LongSupplier nowMicros) {
+        this.board = board;
+        this.nowMicros = nowMicros;
+        troubles = new NodeTroubles(nowMicros);
+        questions = new NodeQuestions(watcher, troubles, pace);
+    }
+
+    /** The masters that can be asked. */
+    static List<Owner> owners(ClusterTopology topology, BiFunction<NodeId, NodeAddress, NodeAddress> reachable) {
+        return topology.masters().stream()
+                .filter(node -> node.isUsable() && !node.slots().isEmpty())
+                .map(node ->
+                        new Owner(reachable.apply(node.id(), node.address()).withoutBus(), node.slots()))
+                .toList();
+    }
+
+    /**
+     * Measures every slot once. Blocks.
+     *
+     * @param goesOn asked before every stretch
+     */
+    void walk(List<Owner> owners, BooleanSupplier goesOn) {
+        for (Owner stretch : inTurns(owners)) {
+            if (!goesOn.getAsBoolean()) {
+                return;
+            }
+            boolean isSilent = troubles.now().stream()
+                    .anyMatch(
+                            trouble -> trouble.node().equals(stretch.reachable().withoutBus()));
+            if (!isSilent) {
+                measure(stretch);
+            }
+        }
+    }
+
+    private static List<Owner> inTurns(List<Owner> owners) {
+        List<List<Owner>> stretches = owners.stream().map(SlotRound::stretches).toList();
+        int most = stretches.stream().mapToInt(List::size).max().orElse(0);
+        List<Owner> turns = new ArrayList<>();
+        for (int turn = 0; turn < most; turn++) {
+            for (List<Owner> one : stretches) {
+                if (turn < one.size()) {
+                    turns.add(one.get(turn));
+                }
+            }
+        }
+        return turns;
+    }
+
+    private static List<Owner> stretches(Owner owner) {
+        List<Integer> slots = owner.slots().stream().boxed().toList();
+        List<Owner> stretches = new ArrayList<>();
+        for (int from = 0; from < slots.size(); from += STRETCH) {
+            SlotSet some = SlotSet.ofSlots(slots.subList(from, Math.min(slots.size(), from + STRETCH)));
+            stretches.add(new Owner(owner.reachable(), some));
+        }
+        return stretches;
+    }
+
+    private void measure(Owner stretch) {
+        SlotMeasurement slots = new SlotMeasurement(questions, stretch.reachable(), stretch.slots());
+        Optional<SlotStats> stats = withoutStats.contains(stretch.reachable()) ? Optional.empty() : slots.stats();
+        if (stats.isEmpty()) {
+            withoutStats.add(stretch.reachable());
+        }
+        Measure measure = board.measure();
+        if (measure == Measure.TRAFFIC && stats.isEmpty()) {
+            board.miss(isDenied("cluster|slot-stats") ? Gap.DENIED : Gap.NOT_OFFERED);
+            return;
+        }
+        Optional<Map<Integer, Long>> told = switch (measure) {
+            case KEYS -> slots.take(EnumSet.of(measure), stats).keys();
+            case BYTES -> slots.take(EnumSet.of(measure), stats).bytes();
+            case TRAFFIC -> stats.flatMap(slots::trafficSums);
+            case SLOTS -> Optional.empty();
+        };
+        int any = stretch.slots().ranges().getFirst().first();
+        boolean isSampled = measure == Measure.BYTES
+                && stats.filter(known -> known.bytes(any).isPresent()).isEmpty();
+        told.ifPresent(values -> board.write(values, nowMicros.getAsLong(), isSampled));
+        if (told.isEmpty() && measure == Measure.TRAFFIC) {
+            board.miss(Gap.SWITCHED_OFF);
+        } else if (told.isEmpty() && (isDenied("cluster|countkeysinslot") || isDenied("memory|usage"))) {
+            board.miss(Gap.DENIED);
+        }
+    }
+
+    private boolean isDenied(String command) {
+        return troubles.denied().contains(command);
+    }
+}

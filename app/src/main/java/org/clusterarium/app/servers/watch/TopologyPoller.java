@@ -1,0 +1,248 @@
+package org.clusterarium.app.servers.watch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.servers.survey.ReaderContext;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.health.Examination;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.OwnViews;
+import org.clusterarium.model.observe.SnapshotAssembler;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the nodes of a cluster again and again, on one virtual thread, as {@link PollTurns} says, and hands out a snapshot per round. A node that
+ * takes long is not waited for: its answer counts in a later round.
+ */
+public final class TopologyPoller implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyPoller.class);
+    private static final Duration AFTERMATH = Duration.ofSeconds(3);
+    /** The first connection to a node takes longer than a question. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
+
+    /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
+    private static final long HIDDEN_MICROS = 10_000_000;
+    /** After a change, polls keep their pace for so long: more changes usually follow. */
+    private static final long UNREST_MICROS = 15_000_000;
+
+    private static final int LARGEST_CLUSTER = 1000;
+
+    private final NodeReader reader;
+    private final PollPlan plan;
+    private final LongSupplier nowMicros;
+    private final Supplier<Surroundings> surroundings;
+    private final Consumer<DeploymentSnapshot> sink;
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private final Map<NodeAddress, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
+    private final PollTurns turns = new PollTurns();
+    private final OwnViews views = new OwnViews(Map.of());
+    private final Heartbeat heartbeat;
+    private final Thread thread;
+    private volatile BooleanSupplier isHidden = () -> false;
+    private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
+    private volatile boolean closed;
+    private volatile boolean resting;
+    private long lastAlarmMicros = Long.MIN_VALUE / 2;
+    private long changeMicros;
+    private long beatMicros;
+
+    /**
+     * @param plan which nodes to ask, and how often
+     * @param nowMicros the deployment's clock
+     * @param sink gets each snapshot, on the poller's thread
+     */
+    public TopologyPoller(
+            ClusterGateway gateway,
+            PollPlan plan,
+            LongSupplier nowMicros,
+            Supplier<Surroundings> surroundings,
+            Consumer<DeploymentSnapshot> sink) {
+        this.reader = new NodeReader(gateway, nowMicros, new ReaderContext(plan.announced()));
+        this.heartbeat = new Heartbeat(gateway);
+        this.plan = plan;
+        this.nowMicros = nowMicros;
+        this.surroundings = surroundings;
+        this.sink = sink;
+        this.thread = Thread.ofVirtual().name("topology-poller").unstarted(this::run);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Polls now instead of at the next interval. Never blocks. */
+    public void refresh() {
+        wakeUps.offer(true);
+    }
+
+    /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
+    public void rest(boolean isResting) {
+        if (resting != isResting) {
+            resting = isResting;
+            refresh();
+        }
+    }
+
+    /** While this says so and all is calm, polls are rare, and heartbeats tell when one is needed. */
+    void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+    }
+
+    /** Ends the polling; returns when the last round is over. */
+    @Override
+    public void close() {
+        closed = true;
+        refresh();
+        try {
+            thread.join(Duration.ofSeconds(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        boolean isWanted = true;
+        while (!closed) {
+            try {
+                tryRound(isWanted);
+                isWanted = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
+            } catch (InterruptedException e) {
+                closed = true;
+            }
+        }
+    }
+
+    /** The pause follows after a failure, too: one that comes back each time must not make servers answer without end. */
+    private void tryRound(boolean isWanted) {
+        try {
+            if (isWanted || !beats()) {
+                round();
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("A poll of the cluster failed; the next one follows", e);
+        }
+    }
+
+    /** Whether a heartbeat was enough. */
+    private boolean beats() {
+        long now = nowMicros.getAsLong();
+        boolean isCalm = isHidden.getAsBoolean()
+                && now - changeMicros >= UNREST_MICROS
+                && now - snapshot.timeMicros() < HIDDEN_MICROS
+                && now >= snapshot.timeMicros()
+                && snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE
+                && snapshot.nodes().values().stream().allMatch(NodeStatus::reachable)
+                && !latest.isEmpty();
+        if (isCalm
+                && heartbeat.isSteady(
+                        List.copyOf(latest.values()), plan.rhythm().patience())) {
+            beatMicros = now;
+            return true;
+        }
+        return false;
+    }
+
+    private void round() {
+        if (beatMicros > snapshot.timeMicros() && !closed) {
+            // readers learn until when all was well
+            assemble(beatMicros);
+            sink.accept(snapshot);
+        }
+        DeploymentSnapshot before = snapshot;
+        Set<NodeAddress> asked = targets();
+        look(plan.rhythm().patience());
+        if (!asked.containsAll(targets())) {
+            // a node that was only just found is asked before it counts as silent
+            look(FIRST_ANSWER);
+        }
+        if (!Examination.isAlike(before, snapshot) || !underWay.isEmpty()) {
+            changeMicros = snapshot.timeMicros();
+        }
+        if (!closed) {
+            sink.accept(snapshot);
+        }
+    }
+
+    private void look(Duration patience) {
+        underWay.values().removeIf(CompletableFuture::isDone);
+        turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
+                .forEach((address, question) -> underWay.computeIfAbsent(address, free -> ask(free, question)));
+        CompletableFuture.allOf(underWay.values().toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        underWay.values().removeIf(CompletableFuture::isDone);
+        assemble(nowMicros.getAsLong());
+    }
+
+    private void assemble(long timeMicros) {
+        List<NodeObservation> answered = targets().stream()
+                .map(latest::get)
+                .flatMap(observation -> Optional.ofNullable(observation).stream())
+                .map(observation -> observation.aliveAt(beatMicros))
+                .toList();
+        List<NodeObservation> seen = plan.lens().apply(answered);
+        snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);
+    }
+
+    private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {
+        NodeObservation before = latest.get(address);
+        return (question == PollTurns.Question.SIGN && before != null
+                        ? reader.readFigures(address, before)
+                        : reader.read(address, Optional.ofNullable(before)))
+                .thenAccept(answer -> answer.ifPresentOrElse(
+                        observation -> latest.put(address, observation), () -> latest.remove(address)))
+                .toCompletableFuture();
+    }
+
+    /** The seeds, and where the nodes of the last snapshot announce themselves unless they are already known by another address. */
+    private Set<NodeAddress> targets() {
+        Set<NodeAddress> targets = new LinkedHashSet<>();
+        plan.seeds().get().forEach(seed -> targets.add(seed.withoutBus()));
+        Map<NodeId, NodeAddress> knownAt = new LinkedHashMap<>();
+        latest.forEach((address, observation) -> observation.id().ifPresent(id -> knownAt.put(id, address)));
+        for (ClusterNode node : new ArrayList<>(snapshot.topology().nodes())) {
+            if (targets.size() < LARGEST_CLUSTER && !node.address().host().isEmpty()) {
+                NodeAddress reachable =
+                        plan.reachable().apply(node.id(), node.address()).withoutBus();
+                targets.add(knownAt.getOrDefault(node.id(), reachable));
+            }
+        }
+        return targets;
+    }
+
+    private Duration interval() {
+        DeploymentSnapshot now = snapshot;
+        boolean alarm = !now.health().ok()
+                || now.health().coveredSlots().size()
+                        < now.topology().assignedSlots().size();
+        if (alarm) {
+            lastAlarmMicros = now.timeMicros();
+        }
+        boolean aftermath = now.timeMicros() - lastAlarmMicros < TimeUnit.NANOSECONDS.toMicros(AFTERMATH.toNanos());
+        return plan.rhythm().interval(aftermath, resting, now.topology().nodes().size());
+    }
+}
