@@ -26,7 +26,6 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -36,6 +35,7 @@ import org.clusterarium.model.operation.OperationStep;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.StepStatus;
 import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.BackupContent;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.EmptyNode;
@@ -71,7 +71,7 @@ public final class SampleOperations implements Operations {
     private final List<Plan> started = new ArrayList<>();
     private final Map<NodeAddress, EmptyNode> candidates = new LinkedHashMap<>();
     private final List<CompletableFuture<ClusterSurvey>> held = new ArrayList<>();
-    private List<LeftOperation> left = List.of();
+    private List<UnfinishedOperation> left = List.of();
     private List<Risk> risks = List.of();
     private SortedMap<Integer, Long> databases = new TreeMap<>(Map.of(0, 12_345L));
     private SortedMap<String, Long> backupOfModules = new TreeMap<>();
@@ -140,7 +140,7 @@ public final class SampleOperations implements Operations {
         return this;
     }
 
-    public SampleOperations leftBehind(LeftOperation... operations) {
+    public SampleOperations leftBehind(UnfinishedOperation... operations) {
         left = List.of(operations);
         return this;
     }
@@ -433,7 +433,7 @@ public final class SampleOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<List<LeftOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> left() {
         asked.add("left");
         return answer(left);
     }
@@ -462,8 +462,8 @@ public final class SampleOperations implements Operations {
         return CompletableFuture.completedFuture(null);
     }
 
-    private LeftOperation taken(String id) {
-        LeftOperation taken =
+    private UnfinishedOperation taken(String id) {
+        UnfinishedOperation taken =
                 left.stream().filter(known -> known.id().equals(id)).findFirst().orElseThrow();
         left = left.stream().filter(known -> !known.id().equals(id)).toList();
         return taken;

@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.TroubleKind;
-import org.clusterarium.model.key.KeyDesk;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -31,7 +31,7 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     private final ConnectionSettings settings;
     private final List<CommandLog.Entry> log = new ArrayList<>();
     private Optional<Operations> operations = Optional.empty();
-    private Optional<KeyDesk> keys = Optional.empty();
+    private Optional<KeyService> keys = Optional.empty();
     private Optional<ServerConsole> console = Optional.empty();
     private ConnectionMode mode = ConnectionMode.OBSERVE;
 
@@ -46,7 +46,7 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     }
 
     /** The same servers, with keys. */
-    public SampleRemote offering(KeyDesk desk) {
+    public SampleRemote offering(KeyService desk) {
         keys = Optional.of(desk);
         return this;
     }
@@ -58,7 +58,7 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     }
 
     @Override
-    public Optional<KeyDesk> keys() {
+    public Optional<KeyService> keys() {
         return keys;
     }
 

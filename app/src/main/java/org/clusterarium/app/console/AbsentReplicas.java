@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param silent that do not answer, or were gone for too long to be given the password
  */
 record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
-    static AbsentReplicas of(ClusterJob.Look look, KnownServers known) {
+    static AbsentReplicas of(ClusterJob.Connected look, KnownServers known) {
         AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
         boolean canBe = !look.answers().isEmpty()
                 && look.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
@@ -46,7 +46,7 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
         return absent;
     }
 
-    private void ask(ClusterJob.Look look, String server, Set<String> found, KnownServers known) {
+    private void ask(ClusterJob.Connected look, String server, Set<String> found, KnownServers known) {
         int colon = server.lastIndexOf(':');
         NodeAddress address = new NodeAddress(
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),

@@ -22,11 +22,11 @@ import org.clusterarium.views.words.CommandWords;
 
 /** {@code cluster call}: one command to many nodes. */
 final class ClusterCall {
-    private final ClusterJob.Look look;
+    private final ClusterJob.Connected look;
     private final Jobs.Console console;
     private final ArrayNode json = new ObjectMapper().createArrayNode();
 
-    ClusterCall(ClusterJob.Look look, Jobs.Console console) {
+    ClusterCall(ClusterJob.Connected look, Jobs.Console console) {
         this.look = look;
         this.console = console;
     }

@@ -162,7 +162,7 @@ final class ClusterCommand {
     static int resume(
             @Mixin ConnectionArguments on,
             @Mixin SeedArguments seeds,
-            @ArgGroup(exclusive = true) @Nullable Ways ways,
+            @ArgGroup(exclusive = true) @Nullable Ways routes,
             @Option(
                             names = "--dry-run",
                             description = "Only show what is left to do, or with --roll-back what would be undone.")
@@ -181,7 +181,7 @@ final class ClusterCommand {
             @Mixin PaceArgument pace,
             @Mixin SourceLogin login,
             @Mixin ConfirmationArgument confirmation) {
-        ResumeRequest.Way wanted = ways == null ? ResumeRequest.Way.RESUME : ways.chosen();
+        ResumeRequest.Way wanted = routes == null ? ResumeRequest.Way.RESUME : routes.chosen();
         ResumeRequest.Way way = !dryRun
                 ? wanted
                 : wanted == ResumeRequest.Way.ROLL_BACK ? ResumeRequest.Way.TELL_WAY_BACK : ResumeRequest.Way.TELL;

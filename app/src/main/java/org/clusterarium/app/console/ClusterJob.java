@@ -22,10 +22,10 @@ import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
-import org.clusterarium.app.servers.survey.CloseLook;
+import org.clusterarium.app.servers.ServerGateway;
+import org.clusterarium.app.servers.survey.Inspector;
 import org.clusterarium.app.servers.survey.Listeners;
 import org.clusterarium.app.servers.survey.MappedSurvey;
 import org.clusterarium.app.servers.survey.NodeTroubles;
@@ -81,7 +81,7 @@ public final class ClusterJob {
     public int check(ConnectionRequest request, boolean deep, Set<String> accepted) {
         return check(work -> look(request, ConnectionMode.OBSERVE, "", work), found -> {
             AbsentReplicas absent = AbsentReplicas.of(found, access.knownServers());
-            Look look = absent.cutOff().isEmpty() ? found : found.with(absent.cutOff());
+            Connected look = absent.cutOff().isEmpty() ? found : found.with(absent.cutOff());
             ClusterReport first = ClusterReport.checked(look, console);
             ClusterReport report = first;
             long enough = System.nanoTime() + WORD_GOES_ROUND_NANOS;
@@ -111,7 +111,7 @@ public final class ClusterJob {
     }
 
     /** Servers that stopped following their master by this plan are not missed. */
-    public void forget(Look look, Plan plan) {
+    public void forget(Connected look, Plan plan) {
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Detach left) {
                 plan.node(left.node())
@@ -121,7 +121,7 @@ public final class ClusterJob {
         }
     }
 
-    private List<Finding> unfinished(Look look) throws IOException {
+    private List<Finding> unfinished(Connected look) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (Path journal :
                 new OperationJournals(access.journals(), console::complain).unfinished(MergedView.of(look.views()))) {
@@ -159,8 +159,8 @@ public final class ClusterJob {
      * @param troublesNow the same at any later time, of all servers
      * @param watching the Sentinels, if there are any
      */
-    public record Look(
-            LettuceClusterGateway gateway,
+    public record Connected(
+            ServerGateway gateway,
             SecretSupplier secrets,
             List<NodeObservation> answers,
             List<Trouble> troubles,
@@ -177,7 +177,7 @@ public final class ClusterJob {
         }
 
         /** Asks the same nodes and Sentinels once more. */
-        Look again() {
+        Connected again() {
             if (!watching.known().isEmpty()) {
                 watching.again();
             }
@@ -185,7 +185,7 @@ public final class ClusterJob {
         }
 
         /** The same, and some more nodes. */
-        Look with(List<NodeAddress> more) {
+        Connected with(List<NodeAddress> more) {
             return of(Stream.of(
                             answers.stream().map(NodeObservation::address),
                             more.stream(),
@@ -197,15 +197,15 @@ public final class ClusterJob {
         }
 
         /** A look at another server, and at those that it knows. */
-        Look at(NodeAddress server) {
+        Connected at(NodeAddress server) {
             return of(List.of(server));
         }
 
         /** Also tells who has fallen silent since. */
-        private Look of(List<NodeAddress> nodes) {
+        private Connected of(List<NodeAddress> nodes) {
             List<NodeObservation> told = new Survey(gateway.watcher(), gateway.routes()).of(nodes);
             MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
-            return new Look(
+            return new Connected(
                     gateway,
                     secrets,
                     MonitoredGroups.of(told, watching.known()),
@@ -248,7 +248,7 @@ public final class ClusterJob {
                                 troubles)
                         .with(sentinels());
             }
-            return new CloseLook(gateway.watcher(), gateway.routes(), now)
+            return new Inspector(gateway.watcher(), gateway.routes(), now)
                     .watchedBy(sentinels())
                     .of(answers, Map.of(), measures);
         }
@@ -256,13 +256,13 @@ public final class ClusterJob {
 
     /** What is done with a look; returns the exit code. */
     public interface Work {
-        int with(Look look) throws IOException;
+        int with(Connected look) throws IOException;
     }
 
     /** Looks, then works; each failure is told in words. */
     public int look(ConnectionRequest request, ConnectionMode mode, String confirmation, Work then) {
         GatewayLimits limits = mode == ConnectionMode.OPERATE ? GatewayLimits.OPERATION : GatewayLimits.REMOTE;
-        return look(request, new Manner(mode, limits, confirmation, true), look -> {
+        return look(request, new ConnectOptions(mode, limits, confirmation, true), look -> {
             look.requireOneCluster();
             return then.with(look);
         });
@@ -270,7 +270,7 @@ public final class ClusterJob {
 
     /** The same by way of Sentinels: no server needs to answer, but a Sentinel must. */
     public int lookAtSentinels(ConnectionRequest request, ConnectionMode mode, String confirmation, Work then) {
-        return look(request, new Manner(mode, GatewayLimits.REMOTE, confirmation, false), look -> {
+        return look(request, new ConnectOptions(mode, GatewayLimits.REMOTE, confirmation, false), look -> {
             if (look.watching().ofSeeds().isEmpty() && look.sentinels().isEmpty()) {
                 return console.failed(
                         "No Sentinel was found, neither at the given address nor among the clients of the servers.");
@@ -284,23 +284,24 @@ public final class ClusterJob {
      *
      * @param needsServers whether there is nothing to do if only Sentinels answer
      */
-    public record Manner(ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {}
+    public record ConnectOptions(
+            ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {}
 
     /** The same, with a patience of its own, and for seeds that need not belong together. */
-    public int look(ConnectionRequest request, Manner manner, Work then) {
+    public int look(ConnectionRequest request, ConnectOptions connectOptions, Work then) {
         ConnectionSettings settings;
         PlainNames names = new PlainNames(ClusterTopology.EMPTY, List.of());
         try {
             settings = access.settings(request);
-            Optional<ProductionGuard> guard = manner.mode() == ConnectionMode.OPERATE
-                    ? Optional.of(access.guard(request, settings, manner.confirmation()))
+            Optional<ProductionGuard> guard = connectOptions.mode() == ConnectionMode.OPERATE
+                    ? Optional.of(access.guard(request, settings, connectOptions.confirmation()))
                     : Optional.empty();
             guard.ifPresent(ProductionGuard::requireForSeeds);
             AuditLog audit = access.audit(settings);
             NodeTroubles troubles = new NodeTroubles(WallClock::micros);
             SecretSupplier secrets = access.secrets(request, settings);
-            try (LettuceClusterGateway gateway =
-                    open(manner, settings, secrets, new Listeners(List.of(audit, troubles)))) {
+            try (ServerGateway gateway =
+                    open(connectOptions, settings, secrets, new Listeners(List.of(audit, troubles)))) {
                 SentinelLookup sentinels =
                         new SentinelLookup(gateway, access.sentinelSecret(request), settings.seeds());
                 List<NodeAddress> seeds = settings.seeds();
@@ -314,7 +315,8 @@ public final class ClusterJob {
                             .toList();
                     survey = MappedSurvey.of(gateway.watcher(), seeds, settings.addressMap());
                 }
-                boolean isEnough = !manner.needsServers() && !sentinels.known().isEmpty();
+                boolean isEnough =
+                        !connectOptions.needsServers() && !sentinels.known().isEmpty();
                 if (survey.answers().isEmpty() && !isEnough) {
                     return nobody(settings, sentinels.known(), atFirst, gateway, secrets);
                 }
@@ -324,7 +326,7 @@ public final class ClusterJob {
                     audit.knownAs(guard.get().recognised(places));
                     audit.beforeOperating();
                 }
-                gateway.patience(manner.limits().commandTimeout());
+                gateway.patience(connectOptions.limits().commandTimeout());
                 gateway.routes(survey.routes());
                 List<NodeObservation> answers = MonitoredGroups.of(survey.answers(), sentinels.known());
                 names = new PlainNames(
@@ -332,7 +334,7 @@ public final class ClusterJob {
                 tell(survey.guessed());
                 warnOfOpenPassword(settings, secrets, answers);
                 List<NodeAddress> expected = expected(gateway, seeds, survey.unvisited(settings.addressMap()));
-                return then.with(new Look(
+                return then.with(new Connected(
                         gateway, secrets, answers, survey.missed(troubles.now(), expected), troubles::now, sentinels));
             }
         } catch (IOException e) {
@@ -347,13 +349,13 @@ public final class ClusterJob {
 
     /** The seeds, and addresses to which the nodes send clients: a question shows whether a server is there. */
     private static List<NodeAddress> expected(
-            LettuceClusterGateway gateway, List<NodeAddress> seeds, List<NodeAddress> announced) {
+            ServerGateway gateway, List<NodeAddress> seeds, List<NodeAddress> announced) {
         announced.forEach(address -> gateway.watcher().ask(address, NodeCommand.of("PING")));
         return Stream.concat(seeds.stream(), announced.stream()).toList();
     }
 
     /** Logs in where a plan brings keys from, if a login was given for that server. */
-    public void logInAtSources(Look look, ConnectionRequest request, Plan plan) throws IOException {
+    public void logInAtSources(Connected look, ConnectionRequest request, Plan plan) throws IOException {
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.ImportKeys keys) {
                 access.otherSecret(request)
@@ -363,12 +365,12 @@ public final class ClusterJob {
         }
     }
 
-    private LettuceClusterGateway open(
-            Manner manner, ConnectionSettings settings, SecretSupplier secrets, Listeners listeners) {
-        LettuceClusterGateway gateway = LettuceClusterGateway.brief(new GatewayOptions(
-                manner.mode(),
+    private ServerGateway open(
+            ConnectOptions connectOptions, ConnectionSettings settings, SecretSupplier secrets, Listeners listeners) {
+        ServerGateway gateway = ServerGateway.brief(new GatewayOptions(
+                connectOptions.mode(),
                 secrets,
-                manner.limits(),
+                connectOptions.limits(),
                 settings.tls(),
                 settings.addressMap(),
                 access.tunnel(settings),
@@ -404,7 +406,7 @@ public final class ClusterJob {
     }
 
     /** Of a server that answers, but does not tell this user what it is. */
-    private static String refusal(LettuceClusterGateway gateway, SecretSupplier secrets, NodeAddress seed) {
+    private static String refusal(ServerGateway gateway, SecretSupplier secrets, NodeAddress seed) {
         NodeReply told = gateway.watcher().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
         if (!(told instanceof NodeReply.Failure refused)) {
             return "No usable answer from " + seed.hostAndPort() + ".";
@@ -421,7 +423,7 @@ public final class ClusterJob {
             ConnectionSettings settings,
             SentinelReports sentinels,
             List<Trouble> troubles,
-            LettuceClusterGateway gateway,
+            ServerGateway gateway,
             SecretSupplier secrets) {
         TroubleWords words = new TroubleWords(Locale.ENGLISH);
         List<String> lines = new ArrayList<>(troubles.stream().map(words::whole).toList());

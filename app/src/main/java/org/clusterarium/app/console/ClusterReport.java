@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
@@ -20,7 +21,6 @@ import org.clusterarium.model.check.HealthState;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.Prudence;
 import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.deployment.AclGrant;
 import org.clusterarium.model.deployment.Allowance;
@@ -41,7 +41,7 @@ import org.clusterarium.views.words.FindingWords;
 
 /** {@code cluster check} and {@code cluster info}, in the words of redis-cli where it has them. */
 final class ClusterReport {
-    private final ClusterJob.Look look;
+    private final ClusterJob.Connected look;
     private final Jobs.Console console;
     private final ClusterTopology topology;
     private final Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
@@ -51,12 +51,12 @@ final class ClusterReport {
     private List<Finding> earlier = List.of();
 
     /** Without findings, for {@code cluster info}. */
-    ClusterReport(ClusterJob.Look look, Jobs.Console console) {
+    ClusterReport(ClusterJob.Connected look, Jobs.Console console) {
         this(look, console, Optional.empty(), List.of());
     }
 
     private ClusterReport(
-            ClusterJob.Look look,
+            ClusterJob.Connected look,
             Jobs.Console console,
             Optional<ClusterObservation> observation,
             List<Finding> findings) {
@@ -70,7 +70,7 @@ final class ClusterReport {
     }
 
     /** With what a check of the deployment finds. */
-    static ClusterReport checked(ClusterJob.Look look, Jobs.Console console) {
+    static ClusterReport checked(ClusterJob.Connected look, Jobs.Console console) {
         ClusterSurvey survey = look.closer(Set.of());
         return new ClusterReport(
                 look,
@@ -157,7 +157,7 @@ final class ClusterReport {
                 .silent()
                 .flatMap(topology::node)
                 .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
-        List<Finding> more = new ArrayList<>(Prudence.check(survey.observation()));
+        List<Finding> more = new ArrayList<>(BestPracticeCheck.check(survey.observation()));
         if (topology.has(Capability.SLOTS)) {
             more.addAll(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
         }

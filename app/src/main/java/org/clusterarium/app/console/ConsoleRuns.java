@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.operation.move.SlotPlace;
 import org.clusterarium.app.operation.run.OperationRun;
@@ -52,13 +52,13 @@ public final class ConsoleRuns {
         return journals;
     }
 
-    public OperationMeans means(ClusterJob.Look look) {
-        return means(look, backups);
+    public OperationContext context(ClusterJob.Connected look) {
+        return context(look, backups);
     }
 
     /** @param folder for copies of data */
-    public static OperationMeans means(ClusterJob.Look look, Path folder) {
-        return new OperationMeans(look.gateway().carryingOut(), look.secrets(), look.gateway(), folder);
+    public static OperationContext context(ClusterJob.Connected look, Path folder) {
+        return new OperationContext(look.gateway().carryingOut(), look.secrets(), look.gateway(), folder);
     }
 
     /** What has changed nothing must not be in the way of the next operation. */
@@ -79,7 +79,7 @@ public final class ConsoleRuns {
     }
 
     /** Carries it out until it ends or a signal comes; returns the exit status. */
-    public int stoppable(ClusterJob.Look look, OperationRun course, OperationReport report, Run run)
+    public int stoppable(ClusterJob.Connected look, OperationRun course, OperationReport report, Run run)
             throws IOException {
         report.serve(course);
         int end;
@@ -90,7 +90,7 @@ public final class ConsoleRuns {
     }
 
     /** Why nodes do not answer, such as a password that is wrong at one of them. */
-    public void complainOf(ClusterJob.Look look) {
+    public void complainOf(ClusterJob.Connected look) {
         TroubleWords words = new TroubleWords(Locale.ENGLISH);
         look.troubles().forEach(trouble -> console.complain(words.whole(trouble)));
     }
@@ -102,7 +102,7 @@ public final class ConsoleRuns {
         private KeysLeftReport() {}
 
         /** Looks for them if the plan may have left some; returns whether there are any. */
-        static boolean told(Plan plan, ClusterJob.Look look, Jobs.Console console) {
+        static boolean told(Plan plan, ClusterJob.Connected look, Jobs.Console console) {
             if (!KeysLeft.arePossible(plan)) {
                 return false;
             }
@@ -117,7 +117,7 @@ public final class ConsoleRuns {
         }
 
         /** To decide about them, the user wants to look at some. */
-        private static String examples(Finding finding, ClusterJob.Look look) {
+        private static String examples(Finding finding, ClusterJob.Connected look) {
             if (!(finding instanceof Finding.StrayKeys stray)) {
                 return "";
             }

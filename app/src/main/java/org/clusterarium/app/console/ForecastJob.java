@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.Histogram;
 import org.clusterarium.model.forecast.Spread;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.views.whatif.ForecastWriter;
 import org.clusterarium.views.words.Messages;
@@ -42,7 +42,8 @@ public final class ForecastJob {
         };
         try (Forecaster forecaster = request.isRestart()
                 ? new Forecaster(scenario, one -> RestartTrial.play(one, Optional.empty()), request.runs(), news)
-                : new Forecaster(scenario, new Blow(request.killed(), request.cutOff()), request.runs(), news)) {
+                : new Forecaster(
+                        scenario, new InjectedFault(request.killed(), request.cutOff()), request.runs(), news)) {
             Forecast forecast = forecaster.await();
             console.tell(() -> json(forecast, request), () -> print(forecast));
             return 0;

@@ -57,7 +57,7 @@ public final class InvestigationJob {
         };
     }
 
-    private int tellHotKeys(ClusterJob.Look look, Investigation.Hot wanted) {
+    private int tellHotKeys(ClusterJob.Connected look, Investigation.Hot wanted) {
         Investigator nodes = investigator(look);
         HotKeys.Way way = wanted.clients() ? HotKeys.Way.MONITOR : nodes.hotKeyWay();
         console.err().println(new HotKeyWords(Locale.ENGLISH).cost(way, wanted.seconds()));
@@ -74,7 +74,8 @@ public final class InvestigationJob {
         }
     }
 
-    private int tell(ClusterJob.Look look, Report report, Report.Arrangement arrangement, Investigation.Layout layout) {
+    private int tell(
+            ClusterJob.Connected look, Report report, Report.Arrangement arrangement, Investigation.Layout layout) {
         List<String> missing = missing(look, report.participation());
         int answered = report.participation().answered();
         if (answered == 0) {
@@ -109,7 +110,7 @@ public final class InvestigationJob {
         };
     }
 
-    private static Investigator investigator(ClusterJob.Look look) {
+    private static Investigator investigator(ClusterJob.Connected look) {
         return new NodeInvestigator(
                 new NodeInvestigator.Ways(look.gateway(), look.secrets()),
                 look.answers().stream().map(NodeObservation::address).toList());
@@ -123,7 +124,7 @@ public final class InvestigationJob {
     }
 
     /** Which nodes are not in the table, why, and the way out. */
-    private List<String> missing(ClusterJob.Look look, Participation nodes) {
+    private List<String> missing(ClusterJob.Connected look, Participation nodes) {
         TroubleWords troubles = new TroubleWords(Locale.ENGLISH);
         List<String> missing =
                 new ArrayList<>(look.troubles().stream().map(troubles::whole).toList());
@@ -134,7 +135,7 @@ public final class InvestigationJob {
         return missing;
     }
 
-    private int close(ClusterJob.Look look, boolean all, Investigation.Kill kill) {
+    private int close(ClusterJob.Connected look, boolean all, Investigation.Kill kill) {
         Investigator nodes = investigator(look);
         List<ClientConnection> found = nodes.clients(all).called(kill.who());
         missing(look, nodes.participation()).forEach(console::complain);

@@ -58,7 +58,7 @@ final class KeyCommand {
             @Mixin ConnectionArguments on,
             @Mixin KeyArguments key,
             @Option(names = "--show", description = "Also read and show the first elements.") boolean isShown) {
-        return on.jobs().onKeys(key.connection(on), new KeyRequest.Look(key.key(), key.element, isShown), on.console());
+        return on.jobs().onKeys(key.connection(on), new KeyRequest.Show(key.key(), key.element, isShown), on.console());
     }
 
     @Command(

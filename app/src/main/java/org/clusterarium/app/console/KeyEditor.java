@@ -13,11 +13,11 @@ import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.ShellText;
 import org.clusterarium.views.words.KeyWords;
@@ -28,11 +28,11 @@ final class KeyEditor {
     private static final String DUMP = "dump";
 
     private final Jobs.Console console;
-    private final KeyDesk desk;
+    private final KeyService desk;
     private final ConnectionRequest request;
     private final KeyWords words;
 
-    KeyEditor(Jobs.Console console, KeyDesk desk, ConnectionRequest request, KeyWords words) {
+    KeyEditor(Jobs.Console console, KeyService desk, ConnectionRequest request, KeyWords words) {
         this.console = console;
         this.desk = desk;
         this.request = request;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeyWords;
 
@@ -31,7 +31,7 @@ final class KeyFinder implements KeySearch.Listener {
     }
 
     /** Returns 1 if nothing was found, or not all was looked at. */
-    int find(KeyDesk desk, Investigation.Layout layout) {
+    int find(KeyService desk, Investigation.Layout layout) {
         try (SafeStop ignored = new SafeStop(() -> isStopped = true, "Stopped. Nothing was changed.")) {
             Optional<KeyRefusedException> gap = Optional.empty();
             try {

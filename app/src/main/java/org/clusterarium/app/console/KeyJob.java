@@ -10,9 +10,9 @@ import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.key.KeyContent;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyRefusedException;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -38,10 +38,10 @@ public final class KeyJob {
         String confirmation = wanted instanceof KeyRequest.Edit edit ? edit.confirmation() : "";
         return cluster.look(request, mode, confirmation, look -> {
             ClusterTopology topology = MergedView.of(look.views());
-            KeyDesk desk = new KeyWork(look.gateway().onKeys(), () -> topology);
+            KeyService desk = new KeyWork(look.gateway().onKeys(), () -> topology);
             try {
                 return switch (wanted) {
-                    case KeyRequest.Look key -> tell(desk, key);
+                    case KeyRequest.Show key -> tell(desk, key);
                     case KeyRequest.Find find -> new KeyFinder(console, find.search(), words).find(desk, find.layout());
                     case KeyRequest.Edit edit -> new KeyEditor(console, desk, request, words).edit(edit);
                 };
@@ -60,7 +60,7 @@ public final class KeyJob {
         }
     }
 
-    private int tell(KeyDesk desk, KeyRequest.Look wanted) {
+    private int tell(KeyService desk, KeyRequest.Show wanted) {
         KeyDetails details = await(desk.describe(wanted.key()));
         if (details.facts().isEmpty()) {
             console.tell(
@@ -85,7 +85,7 @@ public final class KeyJob {
         return 0;
     }
 
-    private static KeyContent content(KeyDesk desk, KeyDetails details, Optional<String> element) {
+    private static KeyContent content(KeyService desk, KeyDetails details, Optional<String> element) {
         return element.isEmpty()
                 ? await(desk.read(details))
                 : new KeyContent(

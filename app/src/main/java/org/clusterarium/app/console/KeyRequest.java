@@ -13,7 +13,7 @@ public sealed interface KeyRequest {
      * @param element only this one, if it is named
      * @param isShown whether values may be seen
      */
-    record Look(KeyId key, Optional<String> element, boolean isShown) implements KeyRequest {}
+    record Show(KeyId key, Optional<String> element, boolean isShown) implements KeyRequest {}
 
     /** Finds keys by their names. */
     record Find(KeySearch search, Investigation.Layout layout) implements KeyRequest {}

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.app.console.MigrateRequest.Wish;
+import org.clusterarium.app.console.MigrateRequest.Flag;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,18 +57,18 @@ final class MigrateCommand implements Callable<Integer> {
         Set<Kind> accepted = OPTIONS.keySet().stream()
                 .filter(risk -> isGiven(OPTIONS.get(risk)))
                 .collect(Collectors.toSet());
-        Set<Wish> wishes = Stream.of(Wish.values())
+        Set<Flag> wishes = Stream.of(Flag.values())
                 .filter(wish ->
                         isGiven("--" + wish.name().toLowerCase(Locale.ROOT).replace('_', '-')))
                 .collect(Collectors.toSet());
         if (on.isNamed() || on.rate < 0 || on.confirmations.size() > 2) {
             throw on.bad(
                     "Name the sides by SOURCE and TARGET only, with at most one --confirm for each. --rate cannot be negative.");
-        } else if (wishes.contains(Wish.FINISH) ? wishes.contains(Wish.SWITCH) : wishes.contains(Wish.REOPEN)) {
+        } else if (wishes.contains(Flag.FINISH) ? wishes.contains(Flag.SWITCH) : wishes.contains(Flag.REOPEN)) {
             throw on.bad("--reopen needs --finish, and --finish cannot be combined with --switch.");
-        } else if (on.target.isEmpty() && !wishes.contains(Wish.REOPEN)) {
+        } else if (on.target.isEmpty() && !wishes.contains(Flag.REOPEN)) {
             throw on.bad("Name the TARGET too.");
-        } else if (!wishes.contains(Wish.SWITCH) && (wishes.contains(Wish.KEEP_FOLLOWING) || !on.redirect.isEmpty())) {
+        } else if (!wishes.contains(Flag.SWITCH) && (wishes.contains(Flag.KEEP_FOLLOWING) || !on.redirect.isEmpty())) {
             throw on.bad("--redirect and --keep-following need --switch.");
         }
         List<String> names = on.confirmations.isEmpty() ? List.of("") : on.confirmations;

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.clusterarium.app.console.MigrateRequest.Wish;
-import org.clusterarium.app.migration.MigrationDesk;
+import org.clusterarium.app.console.MigrateRequest.Flag;
+import org.clusterarium.app.migration.MigrationService;
 import org.clusterarium.app.migration.Side;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
@@ -50,11 +50,11 @@ public final class MigrateJob {
     public int run() {
         if (request.target().word().isEmpty()) {
             return new MigrationSides(access, request, console)
-                    .withOne(old -> told(() -> finish(() -> MigrationDesk.reopen(access.migrations(), old))));
+                    .withOne(old -> told(() -> finish(() -> MigrationService.reopen(access.migrations(), old))));
         }
         return new MigrationSides(access, request, console)
                 .with((source, target) ->
-                        told(() -> run(new MigrationDesk(access.migrations(), source, target), target)));
+                        told(() -> run(new MigrationService(access.migrations(), source, target), target)));
     }
 
     private int told(IntSupplier work) {
@@ -65,14 +65,14 @@ public final class MigrateJob {
         }
     }
 
-    private int run(MigrationDesk desk, Side target) {
-        if (request.has(Wish.FINISH)) {
-            return finish(() -> desk.finish(request.has(Wish.REOPEN)));
-        } else if (desk.earlier().isPresent() != request.has(Wish.RESUME) && !request.has(Wish.DRY_RUN)) {
+    private int run(MigrationService desk, Side target) {
+        if (request.has(Flag.FINISH)) {
+            return finish(() -> desk.finish(request.has(Flag.REOPEN)));
+        } else if (desk.earlier().isPresent() != request.has(Flag.RESUME) && !request.has(Flag.DRY_RUN)) {
             throw new MigrationException(desk.earlier().isPresent() ? Kind.ALREADY_BEGUN : Kind.NOT_BEGUN);
         }
         MigrationPreview preview = desk.preview();
-        boolean switches = request.has(Wish.SWITCH) && !desk.from().equals(target);
+        boolean switches = request.has(Flag.SWITCH) && !desk.from().equals(target);
         Set<Kind> accepted = desk.accepted(request.accepted());
         List<Notice> obstacles = new ArrayList<>(preview.obstacles(accepted));
         preview.switchRisk()
@@ -84,31 +84,31 @@ public final class MigrateJob {
                 .forEach(notice -> say(List.of("[NOTE] " + words.of(notice))));
         if (switches) {
             say(words.switchPlan(preview, request.redirect()));
-        } else if (request.has(Wish.SWITCH)) {
+        } else if (request.has(Flag.SWITCH)) {
             say(List.of("The applications were already switched to " + target.name() + "."));
         }
         if (!obstacles.isEmpty()) {
             return console.failed(
                     obstacles.stream().map(this::sentence).collect(Collectors.joining(System.lineSeparator()))
                             + System.lineSeparator() + "Nothing was changed.");
-        } else if (request.has(Wish.DRY_RUN)) {
+        } else if (request.has(Flag.DRY_RUN)) {
             console.tell(() -> report.of(preview, Optional.empty(), request.keysPerSecond()), () -> {});
             return 0;
         } else if (!isConfirmed(desk.earlier().isPresent() && !switches)) {
             return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
-        if (request.has(Wish.SWITCH) && !switches && !request.redirect().isBlank()) {
+        if (request.has(Flag.SWITCH) && !switches && !request.redirect().isBlank()) {
             desk.redirectAgain(request.redirect());
         }
         return follow(desk.start(preview, accepted, request.keysPerSecond()), preview, switches);
     }
 
     private boolean isConfirmed(boolean wasAskedBefore) {
-        return wasAskedBefore || request.has(Wish.YES) || console.isConfirmed("Type yes to proceed: ");
+        return wasAskedBefore || request.has(Flag.YES) || console.isConfirmed("Type yes to proceed: ");
     }
 
     private int finish(Supplier<List<Notice>> work) {
-        if (request.has(Wish.DRY_RUN) || !isConfirmed(false)) {
+        if (request.has(Flag.DRY_RUN) || !isConfirmed(false)) {
             return console.failed(
                     "After --finish, the way back needs a new copy. Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
@@ -127,10 +127,10 @@ public final class MigrateJob {
                 ? go.thenCompose(now -> migration.switchOver(
                         request.redirect(), request.accepted().contains(Kind.WRITES_NOT_STOPPED)))
                 : CompletableFuture.completedFuture(null);
-        if (request.has(Wish.YES)) {
+        if (request.has(Flag.YES)) {
             go.complete(null);
         }
-        boolean endsWithSwitch = request.has(Wish.SWITCH) && !request.has(Wish.KEEP_FOLLOWING);
+        boolean endsWithSwitch = request.has(Flag.SWITCH) && !request.has(Flag.KEEP_FOLLOWING);
         Runnable stop = () -> {
             isStopping = true;
             migration.stop();

@@ -16,7 +16,7 @@ public record MigrateRequest(
         End source,
         End target,
         OtherServer sourceLogin,
-        Set<Wish> wishes,
+        Set<Flag> wishes,
         Set<Notice.Kind> accepted,
         String redirect,
         long keysPerSecond) {
@@ -31,7 +31,7 @@ public record MigrateRequest(
     public record End(String word, Supplier<ConnectionRequest> addresses, String master, String confirmation) {}
 
     /** The options without a value. */
-    public enum Wish {
+    public enum Flag {
         YES,
         DRY_RUN,
         RESUME,
@@ -41,7 +41,7 @@ public record MigrateRequest(
         REOPEN
     }
 
-    boolean has(Wish wish) {
+    boolean has(Flag wish) {
         return wishes.contains(wish);
     }
 }

@@ -9,8 +9,8 @@ import org.clusterarium.app.migration.Side;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -72,7 +72,7 @@ final class MigrationSides {
                 settings.addressMap(),
                 access.tunnel(settings),
                 ExchangeListener.NONE);
-        try (LettuceClusterGateway gateway = LettuceClusterGateway.brief(options)) {
+        try (ServerGateway gateway = ServerGateway.brief(options)) {
             return !settings.user().isEmpty()
                     || settings.seeds().stream()
                             .noneMatch(seed -> gateway.watcher()
@@ -98,9 +98,9 @@ final class MigrationSides {
             Migrations.End end,
             ToIntFunction<List<String>> unnamed,
             ToIntFunction<Side> work) {
-        ClusterJob.Manner manner =
-                new ClusterJob.Manner(ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true);
-        return job.look(connection, manner, look -> {
+        ClusterJob.ConnectOptions connectOptions =
+                new ClusterJob.ConnectOptions(ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true);
+        return job.look(connection, connectOptions, look -> {
             look.requireOneCluster();
             ConnectionSettings settings = end.connection();
             Optional<String> master = master(look, settings, end);
@@ -119,7 +119,7 @@ final class MigrationSides {
         });
     }
 
-    private static Optional<String> master(ClusterJob.Look look, ConnectionSettings settings, Migrations.End end) {
+    private static Optional<String> master(ClusterJob.Connected look, ConnectionSettings settings, Migrations.End end) {
         List<String> names = look.sentinels().masterNames();
         if (!end.master().isEmpty()) {
             return Optional.of(end.master()).filter(names::contains);

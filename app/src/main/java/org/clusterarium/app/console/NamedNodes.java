@@ -17,10 +17,10 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Finds the node that a person means: by the beginning of its id, or by an address, be it one that only the person knows it by. */
 final class NamedNodes {
-    private final ClusterJob.Look look;
+    private final ClusterJob.Connected look;
     private final ClusterTopology now;
 
-    NamedNodes(ClusterJob.Look look, ClusterTopology now) {
+    NamedNodes(ClusterJob.Connected look, ClusterTopology now) {
         this.look = look;
         this.now = now;
     }

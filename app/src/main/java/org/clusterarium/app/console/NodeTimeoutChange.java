@@ -26,11 +26,11 @@ final class NodeTimeoutChange {
                     + " cluster set-timeout again.";
     private static final NodeReply OK = NodeReply.Text.of("OK");
 
-    private final ClusterJob.Look look;
+    private final ClusterJob.Connected look;
     private final ClusterGateway gateway;
     private final Jobs.Console console;
 
-    NodeTimeoutChange(ClusterJob.Look look, Jobs.Console console) {
+    NodeTimeoutChange(ClusterJob.Connected look, Jobs.Console console) {
         this.look = look;
         this.gateway = look.gateway().watcher();
         this.console = console;

@@ -11,16 +11,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.journal.JournalFile;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.operation.preflight.MoveRisks;
 import org.clusterarium.app.operation.preflight.Preflight;
 import org.clusterarium.app.operation.preflight.Rights;
+import org.clusterarium.app.operation.run.CreateRollback;
 import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.app.operation.run.UnmadeCluster;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.check.MergedView;
@@ -63,23 +63,24 @@ public final class OperationJob {
                 ? GatewayLimits.REMOTE
                 : GatewayLimits.OPERATION.withCommandTimeout(Duration.ofMillis(request.timeoutMillis()));
         boolean needsServers = !(request.wish() instanceof OperationRequest.OfSentinels);
-        ClusterJob.Manner manner = new ClusterJob.Manner(mode, limits, request.confirmation(), needsServers);
+        ClusterJob.ConnectOptions connectOptions =
+                new ClusterJob.ConnectOptions(mode, limits, request.confirmation(), needsServers);
         if (request.wish() instanceof OperationRequest.Create && !request.dryRun()) {
-            int cleared = cluster.look(connection, manner, this::clearFailedCreate);
+            int cleared = cluster.look(connection, connectOptions, this::clearFailedCreate);
             if (cleared != 0) {
                 return cleared;
             }
         }
-        return cluster.look(connection, manner, look -> operate(look, connection, request));
+        return cluster.look(connection, connectOptions, look -> operate(look, connection, request));
     }
 
     /** A cluster that was begun and not made must not be in the way of the next try. */
-    private int clearFailedCreate(ClusterJob.Look look) throws IOException {
+    private int clearFailedCreate(ClusterJob.Connected look) throws IOException {
         for (Path path : runs.journals().unfinished(MergedView.of(look.views()))) {
             if (!JournalFile.isInUse(path)
                     && OperationRun.left(path).operation().plan().kind() == PlanKind.CREATE) {
                 try (OperationRun left = OperationRun.reopen(
-                        runs.means(look), path, RunnerOptions.DEFAULT, OperationPace.FULL, OperationListener.NONE)) {
+                        runs.context(look), path, RunnerOptions.DEFAULT, OperationPace.FULL, OperationListener.NONE)) {
                     clear(look, left);
                 }
             }
@@ -87,14 +88,14 @@ public final class OperationJob {
         return 0;
     }
 
-    private OperationState clear(ClusterJob.Look look, OperationRun create) throws IOException {
-        if (new UnmadeCluster(runs.means(look), create.state().operation().plan()).reset()) {
+    private OperationState clear(ClusterJob.Connected look, OperationRun create) throws IOException {
+        if (new CreateRollback(runs.context(look), create.state().operation().plan()).reset()) {
             create.cancel();
         }
         return create.state();
     }
 
-    private int operate(ClusterJob.Look look, ConnectionRequest connection, OperationRequest request)
+    private int operate(ClusterJob.Connected look, ConnectionRequest connection, OperationRequest request)
             throws IOException {
         runs.complainOf(look);
         if (request.wish() instanceof OperationRequest.OfSentinels) {
@@ -111,7 +112,7 @@ public final class OperationJob {
         if (request.wish() instanceof OperationRequest.SentinelMonitor monitor
                 && look.views().isEmpty()) {
             // Sentinels that watch nothing know no server
-            ClusterJob.Look atMaster = look.at(monitor.server());
+            ClusterJob.Connected atMaster = look.at(monitor.server());
             if (atMaster.views().isEmpty()) {
                 NodeReply silence = look.gateway().watcher().ask(monitor.server(), NodeCommand.of("PING"));
                 throw new RefusedException(PlanObstacle.SILENT, monitor.server().hostAndPort(), silence.complaint());
@@ -121,13 +122,14 @@ public final class OperationJob {
         return plan(look, connection, request);
     }
 
-    private int plan(ClusterJob.Look first, ConnectionRequest connection, OperationRequest request) throws IOException {
+    private int plan(ClusterJob.Connected first, ConnectionRequest connection, OperationRequest request)
+            throws IOException {
         if (first.views().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
         }
         requireNothingLeft(request, MergedView.of(first.views()));
         Planned ready = whenReady(first, request);
-        ClusterJob.Look look = ready.look();
+        ClusterJob.Connected look = ready.look();
         if (movesSlots(request, MergedView.of(look.views()))) {
             complainOfDead(MergedView.of(look.views()));
         }
@@ -156,12 +158,12 @@ public final class OperationJob {
     }
 
     /** A plan, and the look that it was made from. */
-    private record Planned(ClusterJob.Look look, PreviewedPlan draft) {}
+    private record Planned(ClusterJob.Connected look, PreviewedPlan draft) {}
 
     /** Plans. Shortly after another change not all nodes know of it yet, so a refusal counts only if it lasts. */
-    private static Planned whenReady(ClusterJob.Look first, OperationRequest request) throws IOException {
+    private static Planned whenReady(ClusterJob.Connected first, OperationRequest request) throws IOException {
         long enough = System.nanoTime() + ClusterJob.WORD_GOES_ROUND_NANOS;
-        ClusterJob.Look look = first;
+        ClusterJob.Connected look = first;
         while (true) {
             try {
                 return new Planned(look, draft(look, request));
@@ -177,7 +179,7 @@ public final class OperationJob {
         }
     }
 
-    private static PreviewedPlan draft(ClusterJob.Look look, OperationRequest request) throws IOException {
+    private static PreviewedPlan draft(ClusterJob.Connected look, OperationRequest request) throws IOException {
         List<NodeView> views = look.views();
         if (movesSlots(request, MergedView.of(views))) {
             Preflight.requireWhole(views);
@@ -201,26 +203,26 @@ public final class OperationJob {
     }
 
     /** With what the slots hold that move. */
-    private PreviewedPlan closer(ClusterJob.Look look, PreviewedPlan draft) {
+    private PreviewedPlan closer(ClusterJob.Connected look, PreviewedPlan draft) {
         ClusterTopology now = draft.survey().picture().topology();
-        return draft.with(MoveRisks.of(runs.means(look), draft.plan(), now, new KeyProgress(console)));
+        return draft.with(MoveRisks.of(runs.context(look), draft.plan(), now, new KeyProgress(console)));
     }
 
     /** For users who do not wait for a look at the keys, but have chosen a pace that may not hold. */
-    private PreviewedPlan paced(ClusterJob.Look look, PreviewedPlan draft) {
+    private PreviewedPlan paced(ClusterJob.Connected look, PreviewedPlan draft) {
         if (!draft.pace().isLimited() || draft.plan().moves().isEmpty()) {
             return draft;
         }
         ClusterTopology now = draft.survey().picture().topology();
         return draft.with(MoveContents.ofRisks(
-                MoveRisks.ofPace(runs.means(look), draft.plan(), now).stream().toList()));
+                MoveRisks.ofPace(runs.context(look), draft.plan(), now).stream().toList()));
     }
 
     /** Tells what would keep the plan from its beginning; false if it cannot be carried out. A plan may be for another user than this one. */
-    private boolean mayBegin(ClusterJob.Look look, PreviewedPlan draft) {
+    private boolean mayBegin(ClusterJob.Connected look, PreviewedPlan draft) {
         try {
             Rights.require(
-                    runs.means(look), draft.plan(), draft.survey().picture().topology());
+                    runs.context(look), draft.plan(), draft.survey().picture().topology());
             return true;
         } catch (RefusedException refused) {
             console.complain("it could not begin now: " + refused.getMessage());
@@ -233,13 +235,14 @@ public final class OperationJob {
     }
 
     /** After Ctrl-C, the user wants to know whether the plan had begun. */
-    private int beginOrTell(ClusterJob.Look look, OperationRequest request, PreviewedPlan draft) throws IOException {
+    private int beginOrTell(ClusterJob.Connected look, OperationRequest request, PreviewedPlan draft)
+            throws IOException {
         try (SafeStop untilThen = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
             return begin(look, request, draft, untilThen::close);
         }
     }
 
-    private int begin(ClusterJob.Look look, OperationRequest request, PreviewedPlan draft, Runnable begins)
+    private int begin(ClusterJob.Connected look, OperationRequest request, PreviewedPlan draft, Runnable begins)
             throws IOException {
         ClusterTopology now = draft.survey().picture().topology();
         if (request.yes() && !request.accepted().contains(PlanObstacle.WRITES_STOP)) {
@@ -249,7 +252,7 @@ public final class OperationJob {
             requireRoomOfHeirs(draft);
         }
         if (!request.yes()) {
-            Rights.require(runs.means(look), draft.plan(), now);
+            Rights.require(runs.context(look), draft.plan(), now);
         }
         if (!console.json()) {
             report(draft).whole(draft);
@@ -259,12 +262,12 @@ public final class OperationJob {
         if (asks && !console.isConfirmed("Begin? Type yes: ")) {
             return console.failed("nothing was changed; --yes begins without asking.");
         }
-        OperationMeans means = runs.means(look);
+        OperationContext context = runs.context(look);
         if (request.wish() instanceof OperationRequest.Backup backup) {
             makeFolder(backup.folder());
-            means = ConsoleRuns.means(look, backup.folder());
+            context = ConsoleRuns.context(look, backup.folder());
         }
-        return carryOut(look, means, draft, request, begins);
+        return carryOut(look, context, draft, request, begins);
     }
 
     /** Now, and not by the first step: what cannot begin should leave nothing behind that has to be resumed. */
@@ -325,7 +328,11 @@ public final class OperationJob {
     }
 
     private int carryOut(
-            ClusterJob.Look look, OperationMeans means, PreviewedPlan draft, OperationRequest request, Runnable begins)
+            ClusterJob.Connected look,
+            OperationContext context,
+            PreviewedPlan draft,
+            OperationRequest request,
+            Runnable begins)
             throws IOException {
         Plan plan = draft.plan();
         ClusterTopology now = draft.survey().picture().topology();
@@ -333,7 +340,7 @@ public final class OperationJob {
                 request.openSlots(), request.yes() ? request.accepted() : RunnerOptions.HARM);
         OperationReport report = runs.report(now, plan.nodes());
         try (OperationRun course =
-                OperationRun.begin(means, runs.journals(), plan, now, options, request.pace(), report)) {
+                OperationRun.begin(context, runs.journals(), plan, now, options, request.pace(), report)) {
             begins.run();
             if (request.yes()) {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);

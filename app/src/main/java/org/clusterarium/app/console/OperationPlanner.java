@@ -66,14 +66,14 @@ public final class OperationPlanner {
     /** What a replica to be may have: it copies everything anyway. */
     private static final Set<PlanObstacle> HOLDS_DATA = Set.of(PlanObstacle.HAS_SLOTS, PlanObstacle.NOT_EMPTY);
 
-    private final ClusterJob.Look look;
+    private final ClusterJob.Connected look;
     private final JoinCandidates newcomers;
     private final ClusterSurvey survey;
     private final ClusterPicture picture;
     private final ClusterTopology now;
     private final NamedNodes named;
 
-    OperationPlanner(ClusterJob.Look look, OperationRequest.Wish wish) {
+    OperationPlanner(ClusterJob.Connected look, OperationRequest.Wish wish) {
         this.look = look;
         this.newcomers = new JoinCandidates(
                 look.gateway().watcher(),

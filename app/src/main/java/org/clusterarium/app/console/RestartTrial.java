@@ -12,7 +12,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.StepTime;
 import org.clusterarium.app.operation.journal.JournalFile;
@@ -123,7 +123,7 @@ public final class RestartTrial implements StepTime, OperationListener {
         try (TempFolder folder = TempFolder.create();
                 JournalFile journal = JournalFile.create(folder.path(), operation)) {
             OperationRunner runner = new OperationRunner(
-                    means(folder.path()),
+                    context(folder.path()),
                     journal,
                     OperationState.of(operation),
                     shown.topology(),
@@ -144,8 +144,8 @@ public final class RestartTrial implements StepTime, OperationListener {
         return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
-    private OperationMeans means(Path folder) {
-        return new OperationMeans(
+    private OperationContext context(Path folder) {
+        return new OperationContext(
                 lab.gateway(),
                 SecretSupplier.NONE,
                 (node, sink) -> {

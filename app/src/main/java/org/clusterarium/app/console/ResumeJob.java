@@ -47,7 +47,8 @@ public final class ResumeJob {
         return cluster.look(connection, mode, request.confirmation(), look -> resume(look, connection, request));
     }
 
-    private int resume(ClusterJob.Look look, ConnectionRequest connection, ResumeRequest request) throws IOException {
+    private int resume(ClusterJob.Connected look, ConnectionRequest connection, ResumeRequest request)
+            throws IOException {
         runs.complainOf(look);
         List<NodeView> views = look.views();
         ClusterTopology now = MergedView.of(views);
@@ -76,7 +77,7 @@ public final class ResumeJob {
         RunnerOptions usual = RunnerOptions.DEFAULT;
         RunnerOptions options = usual.withMove(usual.move().withReplace(request.replace()));
         OperationReport report = runs.report(now, List.of());
-        try (OperationRun course = OperationRun.reopen(runs.means(look), path, options, request.pace(), report)) {
+        try (OperationRun course = OperationRun.reopen(runs.context(look), path, options, request.pace(), report)) {
             return switch (request.way()) {
                 case LEAVE -> leave(course, course.settle(views));
                 case ROLL_BACK -> orLeave(() -> rollBack(look, course, course.settle(views)));
@@ -108,7 +109,7 @@ public final class ResumeJob {
         return new RecoveryReport(console, MergedView.of(views)).left(course.leave(views), course.journal());
     }
 
-    private int rollBack(ClusterJob.Look look, OperationRun course, List<NodeView> views) throws IOException {
+    private int rollBack(ClusterJob.Connected look, OperationRun course, List<NodeView> views) throws IOException {
         ClusterTopology now = MergedView.of(views);
         Recovery recovery = course.recovery(views);
         complainOfLasting(recovery, now);

@@ -46,7 +46,7 @@ public final class SentinelJob {
     public int check(ConnectionRequest request, boolean files, String confirmation, Set<String> accepted) {
         ConnectionMode mode = files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE;
         return ClusterJob.check(work -> cluster.lookAtSentinels(request, mode, confirmation, work), first -> {
-            ClusterJob.Look look = first;
+            ClusterJob.Connected look = first;
             Found found = Found.at(look);
             long enough = System.nanoTime() + WORD_GOES_ROUND_NANOS;
             while ((found.mayPass() || !look.troubles().isEmpty()) && System.nanoTime() < enough) {
@@ -65,7 +65,7 @@ public final class SentinelJob {
 
     /** What the Sentinels say, with what the servers would answer them, and what is wrong about it. */
     private record Found(SentinelReports reports, List<Finding> findings) {
-        static Found at(ClusterJob.Look look) {
+        static Found at(ClusterJob.Connected look) {
             if (look.answers().isEmpty()) {
                 return new Found(look.sentinels(), HealthCheck.check(Optional.empty(), look.sentinels()));
             }
@@ -79,12 +79,12 @@ public final class SentinelJob {
         }
     }
 
-    private SentinelStatus status(ClusterJob.Look look, SentinelReports reports) {
+    private SentinelStatus status(ClusterJob.Connected look, SentinelReports reports) {
         ClusterTopology servers = look.views().isEmpty() ? ClusterTopology.EMPTY : MergedView.of(look.views());
         return new SentinelStatus(reports, servers, console);
     }
 
-    private static List<Finding> unwritable(ClusterJob.Look look, SentinelReports reports) {
+    private static List<Finding> unwritable(ClusterJob.Connected look, SentinelReports reports) {
         List<Finding> findings = new ArrayList<>();
         for (SentinelReport sentinel : reports.all()) {
             if (sentinel.answers()) {

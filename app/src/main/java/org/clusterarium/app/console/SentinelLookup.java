@@ -2,8 +2,8 @@ package org.clusterarium.app.console;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelFinder;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.survey.WallClock;
@@ -21,7 +21,7 @@ final class SentinelLookup {
     private boolean isDone;
 
     /** @param login of the Sentinels, if they have one of their own */
-    SentinelLookup(LettuceClusterGateway gateway, Optional<NodeSecret> login, List<NodeAddress> seeds) {
+    SentinelLookup(ServerGateway gateway, Optional<NodeSecret> login, List<NodeAddress> seeds) {
         this.survey = new SentinelSurvey(gateway, gateway::routes, login, WallClock::micros);
         this.finder = new SentinelFinder(gateway);
         this.seeds = seeds;

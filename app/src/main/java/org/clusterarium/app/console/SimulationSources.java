@@ -82,7 +82,7 @@ public final class SimulationSources {
         return ScenarioText.read(Files.readString(file));
     }
 
-    private static Scenario copy(ClusterJob.Look look) {
+    private static Scenario copy(ClusterJob.Connected look) {
         DeploymentSnapshot seen = MonitoredGroups.withSentinels(
                 SnapshotAssembler.assemble(
                         DeploymentSnapshot.EMPTY, look.answers(), Surroundings.REMOTE, WallClock.micros()),
@@ -90,7 +90,7 @@ public final class SimulationSources {
         return TwinMaker.of(seen, look.closer(Set.of()).observation().configuration(), roundTrips(look));
     }
 
-    private static LongStream roundTrips(ClusterJob.Look look) {
+    private static LongStream roundTrips(ClusterJob.Connected look) {
         LongStream.Builder micros = LongStream.builder();
         for (NodeObservation node : look.answers()) {
             for (int i = 0; i < PINGS; i++) {

@@ -16,8 +16,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import org.clusterarium.app.history.HistoryStore;
 import org.clusterarium.app.servers.remote.RemoteSession;
-import org.clusterarium.app.storage.JournalLock;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.Metric;
@@ -42,7 +42,7 @@ final class DeploymentRecorder {
     private final Set<Incident> written = new HashSet<>();
     private volatile Optional<DeploymentStatus> status = Optional.empty();
     private volatile Readings readings = new Readings(0, Map.of());
-    private Optional<JournalLock> lock = Optional.empty();
+    private Optional<ProcessLock> lock = Optional.empty();
     private List<?> outline = List.of();
     private long askedMinute;
     private boolean isClosed;
@@ -155,7 +155,7 @@ final class DeploymentRecorder {
         Path folder = OwnerOnly.folder(file.resolveSibling("locks"));
         String id = UUID.nameUUIDFromBytes(session.name().getBytes(StandardCharsets.UTF_8))
                 .toString();
-        Optional<JournalLock> taken = JournalLock.ifFree(folder.resolve(id));
+        Optional<ProcessLock> taken = ProcessLock.ifFree(folder.resolve(id));
         if (taken.isEmpty()) {
             return false;
         }

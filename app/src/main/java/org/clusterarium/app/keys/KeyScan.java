@@ -37,13 +37,13 @@ final class KeyScan {
     /** Blocks until all was read that can be read. */
     void run(KeyTally all) throws IOException {
         List<Future<KeyTally>> others = new ArrayList<>();
-        try (Crew crew = new Crew()) {
-            for (int i = 1; i < Crew.SIZE; i++) {
+        try (WorkerPool crew = new WorkerPool()) {
+            for (int i = 1; i < WorkerPool.SIZE; i++) {
                 others.add(crew.submit(() -> work(new KeyTally())));
             }
             work(all);
             for (Future<KeyTally> other : others) {
-                all.add(Crew.result(other));
+                all.add(WorkerPool.result(other));
             }
         }
     }

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.clusterarium.app.storage.JournalLock;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Notice.Kind;
@@ -24,10 +24,10 @@ final class MigrationFolder implements AutoCloseable {
     private static final long FIRST_SECOND = 1_577_836_800;
 
     private final Path path;
-    private final JournalLock lock;
+    private final ProcessLock lock;
     private volatile MigrationRecord record;
 
-    private MigrationFolder(Path path, JournalLock lock, MigrationRecord record) {
+    private MigrationFolder(Path path, ProcessLock lock, MigrationRecord record) {
         this.path = path;
         this.lock = lock;
         this.record = record;
@@ -51,7 +51,7 @@ final class MigrationFolder implements AutoCloseable {
     /** Takes the folder, and saves the record in it. */
     static MigrationFolder take(Path path, UnaryOperator<Optional<MigrationRecord>> change) {
         try {
-            JournalLock lock = JournalLock.ifFree(OwnerOnly.folder(path).resolve(RECORD))
+            ProcessLock lock = ProcessLock.ifFree(OwnerOnly.folder(path).resolve(RECORD))
                     .orElseThrow(() -> new MigrationException(Kind.IN_USE));
             try {
                 Path file = path.resolve(RECORD);

@@ -181,7 +181,7 @@ public final class MigrationRun implements Migration {
         WriteAccess left = from;
         from = to;
         to = left;
-        accepted.removeAll(MigrationDesk.ONCE);
+        accepted.removeAll(MigrationService.ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         // before applications write, for the backlog may hold only a moment of their writes
         Streams streams = streams();

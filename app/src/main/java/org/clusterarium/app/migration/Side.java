@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -31,7 +31,7 @@ public final class Side {
 
     private final String name;
     private final String way;
-    private final LettuceClusterGateway gateway;
+    private final ServerGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
     private final Set<NodeAddress> known = new LinkedHashSet<>();
     private volatile boolean hasSentinels;
@@ -46,7 +46,7 @@ public final class Side {
     public Side(
             String name,
             String way,
-            LettuceClusterGateway gateway,
+            ServerGateway gateway,
             List<NodeAddress> servers,
             Supplier<Optional<NodeAddress>> sentinels) {
         this.name = name;

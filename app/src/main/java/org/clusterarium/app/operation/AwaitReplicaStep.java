@@ -26,11 +26,11 @@ public class AwaitReplicaStep extends NodeStep {
     private long idleNanos;
 
     /** @param step names the replica, and the master that it follows */
-    public AwaitReplicaStep(StepTools tools, PlanStep.AwaitReplica step) {
-        super(tools);
+    public AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) {
+        super(context);
         replica = step.replica();
         master = step.master();
-        idleNanos = tools.time().nanoTime();
+        idleNanos = context.time().nanoTime();
     }
 
     @Override
@@ -57,7 +57,7 @@ public class AwaitReplicaStep extends NodeStep {
                 return;
             }
         }
-        long now = tools().time().nanoTime();
+        long now = context().time().nanoTime();
         idleNanos = copies ? idleNanos : now;
         boolean isCopying = now - idleNanos > ATTEMPT_NANOS;
         lastProgress = isCopying ? seconds() : lastProgress;

@@ -15,7 +15,7 @@ final class FailedImports {
 
     /** Blocks. None if the server does not tell. */
     static SlotSet at(ClusterGateway gateway, NodeAddress target) {
-        return Inquiry.send(gateway, target, QUESTION).toCompletableFuture().join().stream()
+        return ServerQuery.send(gateway, target, QUESTION).toCompletableFuture().join().stream()
                 .flatMap(reply -> ServerTask.list(reply).stream())
                 .filter(ServerTask::isUnreadable)
                 .map(ServerTask::slots)

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -58,7 +58,7 @@ public abstract class NodeStep implements StepWork {
     /** Commands under way at one node, fewer than the gateway holds. */
     private static final int PIPELINE = 500;
 
-    private final StepTools tools;
+    private final StepContext context;
     private final long began;
     private boolean complete;
     private boolean stopping;
@@ -68,9 +68,9 @@ public abstract class NodeStep implements StepWork {
     private @Nullable Reason complaint;
 
     /** Its time begins now. */
-    protected NodeStep(StepTools tools) {
-        this.tools = tools;
-        began = tools.time().nanoTime();
+    protected NodeStep(StepContext context) {
+        this.context = context;
+        began = context.time().nanoTime();
     }
 
     /** A command for a node. */
@@ -80,13 +80,13 @@ public abstract class NodeStep implements StepWork {
     public abstract void begin();
 
     /** What it works with. */
-    protected final StepTools tools() {
-        return tools;
+    protected final StepContext context() {
+        return context;
     }
 
     /** @throws IllegalStateException if the operation knows no such node */
     protected final NodeAddress addressOf(NodeId node) {
-        return tools.ways().addressOf(node);
+        return context.routes().addressOf(node);
     }
 
     /** Asks a node one thing. */
@@ -116,7 +116,7 @@ public abstract class NodeStep implements StepWork {
     /** As {@link #askAll}, of nodes among which one may hang: a node that takes longer than others need has not answered. */
     protected final void askPatiently(List<Question> questions, Consumer<List<NodeReply>> then) {
         List<CompletableFuture<NodeReply>> replies = questions.stream()
-                .map(question -> tools.time()
+                .map(question -> context.time()
                         .<NodeReply>within(
                                 PATIENCE_MILLIS,
                                 send(question).copy(),
@@ -129,7 +129,7 @@ public abstract class NodeStep implements StepWork {
     }
 
     private CompletableFuture<NodeReply> send(Question question) {
-        return tools.gateway()
+        return context.gateway()
                 .send(question.node(), question.command())
                 .toCompletableFuture()
                 .exceptionally(NodeStep::notSent);
@@ -137,7 +137,7 @@ public abstract class NodeStep implements StepWork {
 
     private void gather(List<CompletableFuture<NodeReply>> replies, Runnable then) {
         CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-                .thenRun(() -> tools.inbox().execute(guarded(then)));
+                .thenRun(() -> context.inbox().execute(guarded(then)));
     }
 
     private void askFrom(List<Question> questions, int from, List<NodeReply> before, Consumer<List<NodeReply>> then) {
@@ -157,14 +157,14 @@ public abstract class NodeStep implements StepWork {
     /** Asks a node in one of its databases, all in one piece: fewer questions than the gateway holds. */
     protected final void askIn(
             int database, NodeAddress node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
-        InDatabase.send(tools.gateway(), node, database, commands)
+        DatabaseCommands.send(context.gateway(), node, database, commands)
                 .exceptionally(refused -> Collections.nCopies(commands.size(), notSent(refused)))
-                .thenAccept(replies -> tools.inbox().execute(guarded(() -> then.accept(replies))));
+                .thenAccept(replies -> context.inbox().execute(guarded(() -> then.accept(replies))));
     }
 
     /** Takes what others found out; the step fails if they could not. */
     protected final <T> void hear(CompletionStage<T> answer, Consumer<T> then) {
-        answer.whenComplete((found, failure) -> tools.inbox().execute(guarded(() -> {
+        answer.whenComplete((found, failure) -> context.inbox().execute(guarded(() -> {
             if (failure == null) {
                 then.accept(found);
             } else {
@@ -230,7 +230,7 @@ public abstract class NodeStep implements StepWork {
 
     /** Goes on when more keys may travel, unless a stop is wanted meanwhile. */
     protected final void inPace(Runnable next) {
-        long pause = tools.throttle().waitNanos(System.nanoTime());
+        long pause = context.throttle().waitNanos(System.nanoTime());
         if (pause == 0) {
             next.run();
         } else {
@@ -246,12 +246,12 @@ public abstract class NodeStep implements StepWork {
 
     /** As {@link #afterPause}, but sooner at first: for what may be over in a moment. */
     protected final void afterShortPause(Runnable next) {
-        after(Math.clamp((tools.time().nanoTime() - began) / SHARE, PAUSE_NANOS / SHARE, PAUSE_NANOS), next);
+        after(Math.clamp((context.time().nanoTime() - began) / SHARE, PAUSE_NANOS / SHARE, PAUSE_NANOS), next);
     }
 
     private void after(long nanos, Runnable next) {
         goesOn();
-        tools.time().after(nanos, () -> tools.inbox().execute(guarded(next)));
+        context.time().after(nanos, () -> context.inbox().execute(guarded(next)));
     }
 
     /** Goes on after a pause while there is time since the step began; afterwards it has failed. */
@@ -281,7 +281,7 @@ public abstract class NodeStep implements StepWork {
 
     /** Since the step began. */
     protected final long seconds() {
-        return TimeUnit.NANOSECONDS.toSeconds(tools.time().nanoTime() - began);
+        return TimeUnit.NANOSECONDS.toSeconds(context.time().nanoTime() - began);
     }
 
     /** The step is done. */

@@ -39,7 +39,7 @@ final class PeerPorts {
         for (NodeAddress node : nodes) {
             asked.computeIfAbsent(
                     node.hostAndPort(),
-                    first -> Inquiry.send(gateway, node, QUESTIONS).toCompletableFuture());
+                    first -> ServerQuery.send(gateway, node, QUESTIONS).toCompletableFuture());
         }
         return asked;
     }
@@ -51,7 +51,8 @@ final class PeerPorts {
      */
     static PeerPorts of(Map<String, CompletableFuture<List<NodeReply>>> asked) {
         Map<String, Map<String, String>> settings = new HashMap<>();
-        asked.forEach((node, replies) -> settings.put(node, settings(Inquiry.requireAnswers(node, replies.join()))));
+        asked.forEach(
+                (node, replies) -> settings.put(node, settings(ServerQuery.requireAnswers(node, replies.join()))));
         return new PeerPorts(settings);
     }
 

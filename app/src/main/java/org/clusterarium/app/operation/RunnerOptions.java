@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation;
 
 import java.util.Set;
-import org.clusterarium.model.operation.Lanes;
+import org.clusterarium.model.operation.MoveConcurrency;
 import org.clusterarium.model.operation.MoveOptions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
@@ -17,7 +17,12 @@ import org.clusterarium.model.topology.NodeId;
  * @param migrations most batches of MIGRATE commands that wait at one source: while one is carried out no client of it is served
  */
 public record RunnerOptions(
-        Lanes lanes, MoveOptions move, int openSlots, int migrations, Set<NodeId> relayed, Set<PlanObstacle> accepted) {
+        MoveConcurrency lanes,
+        MoveOptions move,
+        int openSlots,
+        int migrations,
+        Set<NodeId> relayed,
+        Set<PlanObstacle> accepted) {
     /** Keys that stop their masters for longer than the node timeout, those that cost a target others, and servers that Sentinels forget. */
     public static final Set<PlanObstacle> HARM =
             Set.of(PlanObstacle.KEY_STALLS, PlanObstacle.TARGET_EVICTS, PlanObstacle.SERVER_FORGOTTEN);
@@ -27,7 +32,7 @@ public record RunnerOptions(
      * source never waits for us; their keys take turns in the source's lane.
      */
     public static final RunnerOptions DEFAULT =
-            new RunnerOptions(new Lanes(2, 16), new MoveOptions(1, false, 8, false), 64, 2, Set.of(), HARM);
+            new RunnerOptions(new MoveConcurrency(2, 16), new MoveOptions(1, false, 8, false), 64, 2, Set.of(), HARM);
 
     /** The same, with another way of moving. */
     public RunnerOptions withMove(MoveOptions other) {

@@ -78,7 +78,7 @@ final class DirectSocket implements KeyWriter {
             return TlsMaterial.secured(socket, node, options.tls());
         } catch (SocketTimeoutException e) {
             // a server without TLS takes the greeting for the beginning of a command and waits for the rest
-            if (ServerKnock.speaksPlain(way, options.limits().connectTimeout())) {
+            if (ProtocolProbe.speaksPlain(way, options.limits().connectTimeout())) {
                 throw new TroubleException(TroubleKind.TLS_NOT_SPOKEN, String.valueOf(e.getMessage()));
             }
             throw e;

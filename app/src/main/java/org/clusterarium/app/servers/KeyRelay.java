@@ -12,13 +12,13 @@ import org.clusterarium.model.topology.NodeAddress;
  * Where there are no clients, the source works for a second hand then.
  */
 final class KeyRelay implements AutoCloseable {
-    private final RelayHand first;
-    private final RelayHand second;
+    private final RelayWorker first;
+    private final RelayWorker second;
 
     /** Both where they are reached. */
     KeyRelay(GatewayOptions options, NodeAddress source, NodeAddress target) {
-        this.first = new RelayHand(options, source, target);
-        this.second = new RelayHand(options, source, target);
+        this.first = new RelayWorker(options, source, target);
+        this.second = new RelayWorker(options, source, target);
     }
 
     /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
@@ -28,7 +28,7 @@ final class KeyRelay implements AutoCloseable {
 
     /** As {@link org.clusterarium.model.deployment.ClusterGateway#relay}. */
     CompletionStage<List<NodeReply>> send(SlotRelay relay) {
-        RelayOrder order = new RelayOrder(relay);
+        RelayBatch order = new RelayBatch(relay);
         return first.look(order)
                 .thenCompose(done -> CompletableFuture.allOf(first.carryOut(order), second.help(order)))
                 .thenApply(done -> order.outcomes());

@@ -26,7 +26,7 @@ final class LabTerminal implements Terminal {
     private final Servers servers;
     private final BiFunction<List<String>, Map<String, String>, String> commandLine;
 
-    /** Sends commands to a server, on one connection; as {@link org.clusterarium.app.servers.OneConversation#send}. */
+    /** Sends commands to a server, on one connection; as {@link org.clusterarium.app.servers.OneShotClient#send}. */
     @FunctionalInterface
     interface Servers {
         List<NodeReply> send(NodeAddress node, Optional<NodeSecret> login, List<NodeCommand> commands);

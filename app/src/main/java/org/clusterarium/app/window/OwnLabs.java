@@ -17,7 +17,7 @@ import org.clusterarium.app.console.ExperimentArguments;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.LabBorder;
 import org.clusterarium.app.console.RemoteAccess;
-import org.clusterarium.app.servers.OneConversation;
+import org.clusterarium.app.servers.OneShotClient;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -122,7 +122,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         LabBorder border = new LabBorder(lab);
         return new LabTerminal(
                 border,
-                new OneConversation(border.tunnel())::send,
+                new OneShotClient(border.tunnel())::send,
                 (arguments, environment) -> ownProgram.run(border, arguments, environment));
     }
 

@@ -33,8 +33,8 @@ import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.model.watch.Variant;
 import org.clusterarium.model.watch.WhatIfQuestion;
 import org.clusterarium.simulator.engine.VirtualClock;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.ReplicationTwin;
 import org.clusterarium.simulator.twin.Scenario;
@@ -221,7 +221,7 @@ final class OwnSimulations implements Simulations {
         if (question.lost().isEmpty()) {
             return happenings;
         }
-        Blow blow = blow(question);
+        InjectedFault blow = blow(question);
         blow.killed().forEach(name -> happenings.add(new Happening.Injected(fault(question, name))));
         if (!blow.cutOff().isEmpty()) {
             happenings.add(new Happening.Injected(new Fault.Partition(blow.cutOff())));
@@ -246,13 +246,13 @@ final class OwnSimulations implements Simulations {
                 .orElseGet(() -> new Fault.KillHost(name));
     }
 
-    private static Blow blow(WhatIfQuestion question) {
+    private static InjectedFault blow(WhatIfQuestion question) {
         List<String> cutOff = question.lost().stream()
                 .filter(name -> question.isCut() && !isNode(question, name))
                 .toList();
         List<String> killed =
                 question.lost().stream().filter(name -> !cutOff.contains(name)).toList();
-        return new Blow(killed, cutOff);
+        return new InjectedFault(killed, cutOff);
     }
 
     /** Asked for anew with each language, long after the question: it keeps nothing of the cluster but names. */

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.console.HeldSide;
 import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.console.SafeStop;
-import org.clusterarium.app.migration.MigrationDesk;
+import org.clusterarium.app.migration.MigrationService;
 import org.clusterarium.app.migration.Side;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -48,7 +48,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
     @Override
     public CompletionStage<List<MigrationRecord>> unfinished() {
         return CompletableFuture.supplyAsync(
-                () -> MigrationDesk.unfinished(access.migrations()), Thread::startVirtualThread);
+                () -> MigrationService.unfinished(access.migrations()), Thread::startVirtualThread);
     }
 
     @Override
@@ -129,8 +129,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         }
 
         /** A desk reads the record once, and each switch changes the record. */
-        private MigrationDesk desk() {
-            return new MigrationDesk(access.migrations(), source.side(), target.side());
+        private MigrationService desk() {
+            return new MigrationService(access.migrations(), source.side(), target.side());
         }
 
         private synchronized <T> CompletableFuture<T> later(Supplier<T> task) {
@@ -140,7 +140,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         @Override
         public CompletionStage<Outlook> look() {
             return later(() -> {
-                MigrationDesk desk = desk();
+                MigrationService desk = desk();
                 return new Outlook(desk.preview(), desk.earlier());
             });
         }
@@ -150,7 +150,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             wasStarted = true;
             return later(() -> {
                 stop();
-                MigrationDesk desk = desk();
+                MigrationService desk = desk();
                 Migration migration = desk.start(desk.preview(), accepted, keysPerSecond);
                 running = Optional.of(migration);
                 SafeStop onSignal = new SafeStop(

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.window.Commands;
@@ -40,8 +40,8 @@ class JoiningTest {
 
     private Commands commands;
     private final List<AutoCloseable> started = new ArrayList<>();
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
     @BeforeEach
     void useFoldersOfTheTest() {
@@ -87,7 +87,7 @@ class JoiningTest {
         // as if the program had ended after its first steps
         AtomicReference<OperationRun> left = new AtomicReference<>();
         try (OperationRun begun = OperationRun.begin(
-                new OperationMeans(admin, SecretSupplier.NONE, admin, folder),
+                new OperationContext(admin, SecretSupplier.NONE, admin, folder),
                 new OperationJournals(folder.resolve("state").resolve("operations"), problem -> {}),
                 OperationPlanner.saved(plan),
                 ClusterTopology.EMPTY,

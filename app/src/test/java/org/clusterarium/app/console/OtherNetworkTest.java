@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.operation.run.OperationService;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.remote.ConnectionTester;
 import org.clusterarium.app.servers.remote.Connector;
@@ -52,8 +52,8 @@ class OtherNetworkTest {
     @TempDir
     private Path folder;
 
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
     @Test
     void slotsWithTheirKeysMoveThroughTheAddressMapThatIsProposed() {

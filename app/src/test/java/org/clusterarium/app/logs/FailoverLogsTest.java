@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.servers.watch.PollPlan;
@@ -128,7 +128,7 @@ class FailoverLogsTest {
     private static ClusterSession watch(RealCluster cluster) {
         ClusterSession session = new ClusterSession(
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
-                new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, LIMITS),
+                new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, LIMITS),
                 PollPlan.of(cluster.addresses(), new PollRhythm(ROUND, ROUND, ROUND, ROUND)),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -22,11 +22,11 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** A client of a test, for one thread. It knows nothing of the migration's own way to the servers. */
 final class Client implements AutoCloseable {
-    private final LettuceClusterGateway gateway = gateway();
+    private final ServerGateway gateway = gateway();
     private final Map<NodeAddress, ServerConnection> open = new HashMap<>();
 
-    static LettuceClusterGateway gateway() {
-        return LettuceClusterGateway.brief(
+    static ServerGateway gateway() {
+        return ServerGateway.brief(
                 GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION));
     }
 

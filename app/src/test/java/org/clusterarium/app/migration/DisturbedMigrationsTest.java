@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
@@ -125,9 +125,9 @@ class DisturbedMigrationsTest {
             } finally {
                 stop();
             }
-            try (LettuceClusterGateway one = Client.gateway();
-                    LettuceClusterGateway other = Client.gateway()) {
-                assertThat(new MigrationDesk(migrations, source.side(one), target.side(other)).finish(true))
+            try (ServerGateway one = Client.gateway();
+                    ServerGateway other = Client.gateway()) {
+                assertThat(new MigrationService(migrations, source.side(one), target.side(other)).finish(true))
                         .isEmpty();
             }
             System.out.println("round " + seed + ": " + story + ", " + differences + " repaired, "

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
@@ -19,8 +19,8 @@ import org.clusterarium.model.migration.Notice.Kind;
 
 /** A migration in the process of a test. */
 final class Running implements AutoCloseable {
-    private final LettuceClusterGateway first = Client.gateway();
-    private final LettuceClusterGateway second = Client.gateway();
+    private final ServerGateway first = Client.gateway();
+    private final ServerGateway second = Client.gateway();
     private final Migration migration;
 
     /** Starts or resumes it, as soon as all masters answer. */
@@ -30,7 +30,7 @@ final class Running implements AutoCloseable {
         AtomicReference<Migration> started = new AtomicReference<>();
         Eventually.isTrue("the migration starts", () -> {
             try {
-                MigrationDesk desk = new MigrationDesk(folder, from, to);
+                MigrationService desk = new MigrationService(folder, from, to);
                 started.set(desk.start(desk.preview(), Set.of(accepted), 0));
                 return true;
             } catch (MigrationException e) {

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.LettuceClusterGateway;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -125,7 +125,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** The caller closes the gateway. */
-    Side side(LettuceClusterGateway gateway) {
+    Side side(ServerGateway gateway) {
         return new Side(
                 seed().hostAndPort(),
                 "",

@@ -1,9 +1,9 @@
 package org.clusterarium.app.servers;
 
 /** Without lettuce everything is as with it. */
-class BriefGatewayTest extends LettuceClusterGatewayTest {
+class BriefGatewayTest extends ServerGatewayTest {
     @Override
-    LettuceClusterGateway gateway(GatewayOptions options) {
-        return LettuceClusterGateway.brief(options);
+    ServerGateway gateway(GatewayOptions options) {
+        return ServerGateway.brief(options);
     }
 }

@@ -78,7 +78,7 @@ class EndlessReplyTest {
     })
     void whoNeverEndsAnAnswerIsHungUpOn(boolean isBrief, String begin, String part) throws IOException {
         try (Server server = Server.start(begin, part.repeat(CHUNK_BYTES / part.length()), 0);
-                LettuceClusterGateway gateway = gateway(isBrief, LIMITS)) {
+                ServerGateway gateway = gateway(isBrief, LIMITS)) {
             assertThat(ask(gateway, server))
                     .isInstanceOfSatisfying(
                             NodeReply.Unreachable.class,
@@ -94,7 +94,7 @@ class EndlessReplyTest {
     void whoSendsByteByByteDoesNotAnswer(boolean isBrief) throws IOException {
         GatewayLimits impatient = LIMITS.withCommandTimeout(Duration.ofMillis(200));
         try (Server server = Server.start("$1000000\r\n", "x", 10_000_000);
-                LettuceClusterGateway gateway = gateway(isBrief, impatient)) {
+                ServerGateway gateway = gateway(isBrief, impatient)) {
             assertThat(ask(gateway, server))
                     .isInstanceOfSatisfying(
                             NodeReply.Unreachable.class,
@@ -102,12 +102,12 @@ class EndlessReplyTest {
         }
     }
 
-    private static LettuceClusterGateway gateway(boolean isBrief, GatewayLimits limits) {
+    private static ServerGateway gateway(boolean isBrief, GatewayLimits limits) {
         GatewayOptions options = GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, limits);
-        return isBrief ? LettuceClusterGateway.brief(options) : new LettuceClusterGateway(options);
+        return isBrief ? ServerGateway.brief(options) : new ServerGateway(options);
     }
 
-    private static NodeReply ask(LettuceClusterGateway gateway, Server server) {
+    private static NodeReply ask(ServerGateway gateway, Server server) {
         return gateway.send(server.address(), NodeCommand.of("CLUSTER", "NODES"))
                 .toCompletableFuture()
                 .join();

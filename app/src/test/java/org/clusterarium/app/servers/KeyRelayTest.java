@@ -27,12 +27,12 @@ class KeyRelayTest {
     private static final NodeReply NONE = new NodeReply.Whole(0);
 
     private static RealCluster cluster;
-    private static LettuceClusterGateway gateway;
+    private static ServerGateway gateway;
 
     @BeforeAll
     static void start() {
         cluster = RealCluster.start(2, 0);
-        gateway = new LettuceClusterGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION);
+        gateway = new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION);
     }
 
     @AfterAll
@@ -202,8 +202,8 @@ class KeyRelayTest {
 
     @Test
     void whoeverOnlyObservesOrIsNoStepOfAPlanRelaysNothing() {
-        try (LettuceClusterGateway observer =
-                new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+        try (ServerGateway observer =
+                new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             ClusterGateway steps = observer.carryingOut();
             assertThat(canRelay(steps)).isFalse();
             assertThat(canRelay(gateway)).isFalse();

@@ -25,7 +25,7 @@ class KilledConnectionTest {
     void aServerThatClosesConnectionsNeverSeemsToHang() throws IOException {
         List<NodeCommand> poll = Collections.nCopies(3, NodeCommand.of("PING"));
         try (RealRedis server = RealRedis.start();
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
+                ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,
                         GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofSeconds(20)));

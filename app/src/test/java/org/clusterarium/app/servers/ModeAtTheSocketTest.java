@@ -179,8 +179,7 @@ class ModeAtTheSocketTest {
     private static Set<String> whatStepsSend(ConnectionMode mode, List<NodeCommand> commands) {
         try (RealRedis server = RealRedis.start();
                 TcpProxy proxy = TcpProxy.to(server.address());
-                LettuceClusterGateway gateway =
-                        new LettuceClusterGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway gateway = new ServerGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (NodeCommand command : commands) {
                 gateway.carryingOut()
                         .send(proxy.address(), command)
@@ -195,8 +194,8 @@ class ModeAtTheSocketTest {
     /** Tries every command that the server knows, in several spellings, and tricks; returns what reached the socket. */
     private static Set<String> whatLeaves(ConnectionMode mode) {
         try (RealRedis server = RealRedis.start();
-                LettuceClusterGateway admin =
-                        new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             send(admin, server.address(), "SET", "key", "value");
             List<String> known = commandsOf(admin, server.address());
             assertThat(known).hasSizeGreaterThan(350).contains("flushall", "cluster|setslot", "config|set");
@@ -204,8 +203,7 @@ class ModeAtTheSocketTest {
             known.forEach(name -> attempts.addAll(spellings(name)));
             attempts.addAll(tricks());
             try (TcpProxy proxy = TcpProxy.to(server.address());
-                    LettuceClusterGateway gateway =
-                            new LettuceClusterGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                    ServerGateway gateway = new ServerGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
                 attempts.forEach(attempt -> tryTo(gateway, proxy.address(), attempt));
                 if (mode == ConnectionMode.OBSERVE) {
                     assertThat(send(admin, server.address(), "GET", "key")).isEqualTo(NodeReply.Text.of("value"));
@@ -215,7 +213,7 @@ class ModeAtTheSocketTest {
         }
     }
 
-    private static List<String> commandsOf(LettuceClusterGateway admin, NodeAddress node) {
+    private static List<String> commandsOf(ServerGateway admin, NodeAddress node) {
         List<String> names = new ArrayList<>();
         for (NodeReply command : items(send(admin, node, "COMMAND"))) {
             List<NodeReply> fields = items(command);
@@ -271,7 +269,7 @@ class ModeAtTheSocketTest {
                 NodeCommand.ofBytes(List.of(new byte[] {(byte) 0xff, 'P'}, new byte[0])));
     }
 
-    private static void tryTo(LettuceClusterGateway gateway, NodeAddress node, NodeCommand command) {
+    private static void tryTo(ServerGateway gateway, NodeAddress node, NodeCommand command) {
         try {
             gateway.send(node, command).toCompletableFuture().join();
         } catch (CompletionException refused) {
@@ -325,7 +323,7 @@ class ModeAtTheSocketTest {
     void aCommandThatCannotBeRecordedIsNotSent() {
         try (RealRedis server = RealRedis.start();
                 TcpProxy proxy = TcpProxy.to(server.address());
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
+                ServerGateway gateway = new ServerGateway(
                         GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.DEFAULT)
                                 .withListener(new ExchangeListener() {
                                     @Override
@@ -343,7 +341,7 @@ class ModeAtTheSocketTest {
         return ((NodeReply.Sequence) reply).items();
     }
 
-    private static NodeReply send(LettuceClusterGateway gateway, NodeAddress node, String name, String... arguments) {
+    private static NodeReply send(ServerGateway gateway, NodeAddress node, String name, String... arguments) {
         return gateway.send(node, NodeCommand.of(name, arguments))
                 .toCompletableFuture()
                 .join();

@@ -52,7 +52,7 @@ class TypedCommandsTest {
     @EnumSource(TestServer.class)
     void aReadOnlyConnectionRefusesOnlyWhatChangesSomething(TestServer kind) {
         try (RealRedis server = RealRedis.start(kind);
-                LettuceClusterGateway gateway = gateway(ConnectionMode.OBSERVE, ExchangeListener.NONE)) {
+                ServerGateway gateway = gateway(ConnectionMode.OBSERVE, ExchangeListener.NONE)) {
             CommandTable table = table(gateway, server);
             Set<String> refused = new TreeSet<>();
             Set<String> reads = new TreeSet<>();
@@ -79,7 +79,7 @@ class TypedCommandsTest {
     void aReadOnlyConnectionReadsValuesAndLogsKeepOnlyTheirSize() {
         RecentCommands log = new RecentCommands(() -> 0, "");
         try (RealRedis server = RealRedis.start();
-                LettuceClusterGateway gateway = gateway(ConnectionMode.OBSERVE, log)) {
+                ServerGateway gateway = gateway(ConnectionMode.OBSERVE, log)) {
             CommandTable table = table(gateway, server);
             try (ClusterGateway typed = gateway.typed(table::traits)) {
                 assertThat(typed.ask(server.address(), NodeCommand.of("GET", "k")))
@@ -98,7 +98,7 @@ class TypedCommandsTest {
     @Timeout(60)
     void closingEndsACommandThatWaitsAndNothingElse() {
         try (RealRedis server = RealRedis.start();
-                LettuceClusterGateway gateway = gateway(ConnectionMode.LAB, ExchangeListener.NONE)) {
+                ServerGateway gateway = gateway(ConnectionMode.LAB, ExchangeListener.NONE)) {
             ClusterGateway typed = gateway.typed(command -> Set.of());
             CompletableFuture<NodeReply> reply = typed.send(server.address(), NodeCommand.of("BLPOP", "k", "0"))
                     .toCompletableFuture();
@@ -109,7 +109,7 @@ class TypedCommandsTest {
         }
     }
 
-    private static void awaitBlocked(LettuceClusterGateway gateway, RealRedis server, int clients) {
+    private static void awaitBlocked(ServerGateway gateway, RealRedis server, int clients) {
         String info = "";
         while (!info.contains("blocked_clients:" + clients)) {
             info = gateway.ask(server.address(), NodeCommand.of("INFO", "clients"))
@@ -118,12 +118,12 @@ class TypedCommandsTest {
         }
     }
 
-    private static LettuceClusterGateway gateway(ConnectionMode mode, ExchangeListener listener) {
-        return new LettuceClusterGateway(GatewayOptions.plain(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)
+    private static ServerGateway gateway(ConnectionMode mode, ExchangeListener listener) {
+        return new ServerGateway(GatewayOptions.plain(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)
                 .withListener(listener));
     }
 
-    private static CommandTable table(LettuceClusterGateway gateway, RealRedis server) {
+    private static CommandTable table(ServerGateway gateway, RealRedis server) {
         List<NodeReply> replies = gateway.sendAll(server.address(), CommandTable.QUESTIONS)
                 .toCompletableFuture()
                 .join();

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -23,7 +23,7 @@ public final class RealCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final List<RealRedis> servers = new ArrayList<>();
-    private final LettuceClusterGateway admin = new LettuceClusterGateway(
+    private final ServerGateway admin = new ServerGateway(
             ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT.withCommandTimeout(PATIENCE));
 
     private RealCluster() {}

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Situations that people got into with the command line, on a cluster that none of them damages. */
 class CommandCasesTest {
-    private static final LettuceClusterGateway ADMIN =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private static final ServerGateway ADMIN =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
     private static RealCluster cluster;
     private static String seed;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -24,8 +24,8 @@ class ImportCommandTest {
         Commands commands = new Commands(folder);
         try (RealCluster cluster = RealCluster.start(2, 0);
                 RealRedis source = RealRedis.start();
-                LettuceClusterGateway admin =
-                        new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             String seed = cluster.server(0).address().hostAndPort();
             cluster.send(1, "SET", "key", "of the cluster");
             for (NodeCommand command : new NodeCommand[] {
@@ -60,8 +60,8 @@ class ImportCommandTest {
         Commands commands = new Commands(folder);
         try (RealRedis alone = RealRedis.start("--cluster-enabled", "yes");
                 RealRedis source = RealRedis.start();
-                LettuceClusterGateway admin =
-                        new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             admin.send(alone.address(), NodeCommand.of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"))
                     .toCompletableFuture()
                     .join();

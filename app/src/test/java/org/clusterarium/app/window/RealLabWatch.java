@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.servers.watch.PollPlan;
@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.observe.MemberFilter;
 import org.clusterarium.model.observe.MonitoredGroups;
-import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.simulator.workload.ProbeOptions;
@@ -34,8 +34,8 @@ final class RealLabWatch implements AutoCloseable {
         probe = masterNames.isEmpty()
                 ? ProbeWorkload.start(lab.seeds(), ProbeOptions.DEFAULT, RealLab::nowMicros)
                 : ProbeWorkload.start(lab.sentinels(), masterNames, ProbeOptions.DEFAULT, RealLab::nowMicros);
-        LettuceClusterGateway gateway = new LettuceClusterGateway(
-                GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
+        ServerGateway gateway =
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
         sentinels = masterNames.stream()
                 .findFirst()
                 .map(any -> new SentinelWatch(
@@ -46,7 +46,7 @@ final class RealLabWatch implements AutoCloseable {
                         RealLab::nowMicros,
                         lab.timeline()::append,
                         () -> {}));
-        ReplicationLens lens = new ReplicationLens();
+        ReplicationAssembler lens = new ReplicationAssembler();
         session = new ClusterSession(
                 new ClusterSession.Identity("real", DeploymentKind.REMOTE, Optional.of(lab), lab.timeline()),
                 gateway.watcher(),

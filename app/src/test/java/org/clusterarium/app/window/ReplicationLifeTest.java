@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicationLifeTest {
     private static final int KEYS = 500;
 
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     private final List<RealRedis> servers = new ArrayList<>();
     private Commands commands;
     private RealRedis master;

@@ -24,8 +24,8 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.model.watch.WhatIfQuestion;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.Notice;
@@ -112,7 +112,8 @@ class ServerLogFilesTest {
                 .isBetween(1_000L, 3_000L);
         VirtualLab again = VirtualLab.form(new VirtualLab.Options(
                 "again",
-                Forecaster.scenarioOf(asked, new Blow(questions.getFirst().lost(), List.of()), 1)));
+                Forecaster.scenarioOf(
+                        asked, new InjectedFault(questions.getFirst().lost(), List.of()), 1)));
         assertThat(again.runTowards(now -> now.happened(TraceEvent.Promoted.class), 20_000_000))
                 .isTrue();
     }

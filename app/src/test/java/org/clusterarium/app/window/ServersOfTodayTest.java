@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -164,8 +164,8 @@ class ServersOfTodayTest {
         Certificates made = Certificates.in(folder, "node");
         List<RealRedis> nodes = new ArrayList<>();
         try (RealRedis source = RealRedis.start();
-                LettuceClusterGateway admin =
-                        new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             admin.send(source.address(), NodeCommand.of("SET", "key", "value"))
                     .toCompletableFuture()
                     .join();

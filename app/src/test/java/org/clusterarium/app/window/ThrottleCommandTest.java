@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -53,8 +53,7 @@ class ThrottleCommandTest {
     }
 
     private static void fill(RealRedis source) {
-        try (LettuceClusterGateway admin =
-                new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+        try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (int i = 0; i < KEYS; i++) {
                 NodeCommand set = NodeCommand.of("SET", "{user}:" + i, "value");
                 assertThat(admin.send(source.address(), set)

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -28,8 +28,8 @@ class UnseenOutagesTest {
     @TempDir
     private Path folder;
 
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.REMOTE);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.REMOTE);
     private Commands commands;
     private RealRedis master;
     private RealRedis replica;

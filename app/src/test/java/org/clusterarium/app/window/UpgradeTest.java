@@ -13,8 +13,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -33,8 +33,8 @@ class UpgradeTest {
     private static final TestServer NEW = TestServer.REDIS_8;
     private static final int KEYS = 300;
 
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     private final List<RealRedis> servers = new ArrayList<>();
     private Commands commands;
 

@@ -21,7 +21,7 @@ final class TestNode {
     private static final long START_MICROS = 1_700_000_000_000_000L;
 
     final ConfigStore config = new ConfigStore();
-    final LonelyParts parts = new LonelyParts();
+    final StandaloneParts parts = new StandaloneParts();
     final List<Effect> effects = new ArrayList<>();
     long nowMicros = START_MICROS;
     /** With the parts of a real node instead of {@link #parts}. */

@@ -84,7 +84,7 @@ public record Light(Question question, Answer answer, long figure) {
         // what an earlier check found says nothing while slots are away again, or while a master that was replaced
         // still takes writes
         boolean isWhole = outage < 0
-                && Wholeness.isServed(snapshot)
+                && Completeness.isServed(snapshot)
                 && lights.stream().allMatch(light -> light.answer() == Answer.YES);
         boolean isKnown = isWhole && probe.lost().isPresent();
         long lost = isKnown ? probe.lost().getAsLong() : 0;

@@ -42,9 +42,9 @@ public record AddressMap(List<Entry> entries) {
     }
 
     /** The map that leads to every node which was found at another address than it announces. */
-    public static AddressMap of(List<NodeWay> ways) {
+    public static AddressMap of(List<NodeRoute> ways) {
         return new AddressMap(ways.stream()
-                .filter(NodeWay::isMapped)
+                .filter(NodeRoute::isMapped)
                 .map(way -> new Entry(
                         Optional.of(way.node()),
                         way.announced(),

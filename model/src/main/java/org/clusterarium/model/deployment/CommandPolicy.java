@@ -192,7 +192,7 @@ public final class CommandPolicy {
 
     /** Whether a connection in the mode may send the command, with numbers that do not hold the server up for long. */
     public static boolean permits(ConnectionMode mode, NodeCommand command) {
-        return isListed(mode, command) && Ceiling.exceeded(mode, command).isEmpty();
+        return isListed(mode, command) && ArgumentLimit.exceeded(mode, command).isEmpty();
     }
 
     private static boolean isListed(ConnectionMode mode, NodeCommand command) {

@@ -5,7 +5,7 @@ public final class CommandRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public CommandRefusedException(NodeCommand command, ConnectionMode mode) {
-        super(Ceiling.exceeded(mode, command)
+        super(ArgumentLimit.exceeded(mode, command)
                 .map(ceiling -> command.words() + " could keep the server from its clients for long: " + ceiling.what()
                         + " may be at most " + ceiling.most() + " in mode " + mode + "; nothing was sent")
                 .orElseGet(() ->

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.Shape;
  * @param uncreated whether they are cluster nodes of which no cluster was made yet: none knows another one or owns a slot
  */
 public record ConnectReport(
-        Shape shape, List<SeedAnswer> seeds, List<NodeWay> nodes, List<Permission> denied, boolean uncreated) {
+        Shape shape, List<SeedAnswer> seeds, List<NodeRoute> nodes, List<Permission> denied, boolean uncreated) {
     public ConnectReport {
         seeds = List.copyOf(seeds);
         nodes = List.copyOf(nodes);
@@ -31,7 +31,7 @@ public record ConnectReport(
     }
 
     /** Nodes found at no address. */
-    public List<NodeWay> unreached() {
+    public List<NodeRoute> unreached() {
         return nodes.stream().filter(way -> way.reachable().isEmpty()).toList();
     }
 }

@@ -39,7 +39,7 @@ public enum Verdict {
             return OWN_CONNECTION;
         } else if (CommandPolicy.permits(mode, command)) {
             return isQuestion || mode == ConnectionMode.LAB ? SEND : ASK;
-        } else if (Ceiling.exceeded(mode, command).isPresent()) {
+        } else if (ArgumentLimit.exceeded(mode, command).isPresent()) {
             return TOO_MUCH;
         } else if (CommandPolicy.permits(ConnectionMode.OPERATE, command)) {
             return READ_ONLY;

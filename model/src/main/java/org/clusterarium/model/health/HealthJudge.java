@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthState;
-import org.clusterarium.model.check.Prudence;
 import org.clusterarium.model.check.RefusalCheck;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
@@ -39,14 +39,14 @@ public final class HealthJudge {
     public static final long CALM_MICROS = 60_000_000;
 
     /** @param then what was shown when the look began */
-    private record Look(DeploymentSnapshot then, Examination found) {}
+    private record Examined(DeploymentSnapshot then, Examination found) {}
 
     private final RecentFindings recent = new RecentFindings();
-    private Optional<Look> look = Optional.empty();
+    private Optional<Examined> look = Optional.empty();
 
     /** Takes a close look at the servers into account. */
     public void looked(DeploymentSnapshot then, Examination found) {
-        look = Optional.of(new Look(then, found));
+        look = Optional.of(new Examined(then, found));
     }
 
     /** Forgets the latest close look, because the servers are being changed. */
@@ -62,7 +62,7 @@ public final class HealthJudge {
 
     /** The latest close look, whether it still fits or not. */
     public Optional<Examination> latest() {
-        return look.map(Look::found);
+        return look.map(Examined::found);
     }
 
     /** Whether the servers still are as they were at the latest close look. */
@@ -95,12 +95,12 @@ public final class HealthJudge {
 
     /** The part of {@link #diagnose} that takes long in a large cluster. Any thread may get it. */
     public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
-        Optional<Look> last = look.filter(one -> isPresent);
+        Optional<Examined> last = look.filter(one -> isPresent);
         return () -> check(shown, deployment, isPresent, last);
     }
 
-    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Look> last) {
-        Optional<Look> valid = last.filter(one -> Examination.isAlike(one.then(), shown));
+    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Examined> last) {
+        Optional<Examined> valid = last.filter(one -> Examination.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> closer =
                 last.map(one -> one.found().survey().observation());
@@ -127,7 +127,7 @@ public final class HealthJudge {
                 : finding);
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
         if (deployment.present().remote().isPresent()) {
-            observation.ifPresent(known -> findings.addAll(Prudence.check(known)));
+            observation.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
         }
         return slow -> {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
@@ -147,7 +147,7 @@ public final class HealthJudge {
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */
-    private static DeploymentSnapshot withTrials(DeploymentSnapshot shown, Look last) {
+    private static DeploymentSnapshot withTrials(DeploymentSnapshot shown, Examined last) {
         SentinelReports tried = last.found().survey().picture().watching().reports();
         SentinelReports now = shown.sentinels();
         return tried.isEmpty() ? shown : shown.with(now.isEmpty() ? tried : now.with(tried.trials()));

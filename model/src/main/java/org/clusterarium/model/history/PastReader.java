@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.observe.ChangeWitness;
+import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
@@ -97,7 +97,7 @@ public final class PastReader {
         List<TraceEvent> events = new ArrayList<>();
         DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
         for (DeploymentSnapshot state : states.values()) {
-            events.addAll(ChangeWitness.between(before, state));
+            events.addAll(ChangeDetector.between(before, state));
             before = state;
         }
         NavigableSet<Long> times = new TreeSet<>(states.keySet());

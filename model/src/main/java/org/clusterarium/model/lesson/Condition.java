@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.check.Light.Answer;
 import org.clusterarium.model.check.Light.Question;
-import org.clusterarium.model.check.Wholeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
@@ -30,7 +30,7 @@ public enum Condition {
     /** Nothing is missing, and lost writes are counted. */
     HEALED(
             "healed",
-            sight -> Wholeness.isWhole(sight.now())
+            sight -> Completeness.isWhole(sight.now())
                     && sight.lights().stream()
                             .allMatch(light -> light.answer() == Answer.YES
                                     || light.question() == Question.WRITES_KEPT && light.answer() == Answer.NO));

@@ -39,7 +39,7 @@ public final class MemberViews {
         if (views.isEmpty()) {
             return ReplicationViews.of(answers);
         }
-        Optional<NodeId> first = KnowledgeableView.among(answers).flatMap(NodeObservation::id);
+        Optional<NodeId> first = MajorityView.among(answers).flatMap(NodeObservation::id);
         views.sort(Comparator.comparing(view -> !first.equals(Optional.of(view.observer()))));
         return connected(views);
     }
@@ -100,7 +100,7 @@ public final class MemberViews {
     static final class ReplicationViews {
         private ReplicationViews() {}
 
-        /** @param answers of servers outside a cluster, as {@link ReplicationLens} has completed them */
+        /** @param answers of servers outside a cluster, as {@link ReplicationAssembler} has completed them */
         static List<NodeView> of(List<NodeObservation> answers) {
             Set<NodeId> alive = new HashSet<>();
             for (NodeObservation answer : answers) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -54,14 +54,14 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
     }
 
     /** In order of the announced address; without nodes that have none. */
-    public List<NodeWay> ways() {
-        List<NodeWay> ways = new ArrayList<>();
+    public List<NodeRoute> ways() {
+        List<NodeRoute> ways = new ArrayList<>();
         members.values().stream()
                 .filter(node -> node.address().port() > 0)
                 .sorted(Comparator.comparing(
                                 (ClusterNode node) -> node.address().host())
                         .thenComparing(node -> node.address().port()))
-                .forEach(node -> ways.add(new NodeWay(
+                .forEach(node -> ways.add(new NodeRoute(
                         node.id(), node.address().withoutBus(), Optional.ofNullable(found.get(node.id())))));
         return ways;
     }

@@ -75,7 +75,7 @@ public final class SnapshotAssembler {
             List<NodeObservation> recent,
             Map<NodeId, NodeObservation> byId,
             Surroundings around) {
-        Optional<NodeObservation> best = KnowledgeableView.among(recent);
+        Optional<NodeObservation> best = MajorityView.among(recent);
         if (best.isEmpty()) {
             return previous;
         }

@@ -123,7 +123,7 @@ final class LegacySlotMove {
             case RELAY -> List.of(new MoveAction.RelayKeys(slot, source, target, listed));
             // what was sent before the connection broke may still wait at the source; when it answers twice, it has
             // come to that
-            case LOOK, LOOK_AGAIN -> List.of(new MoveAction.Look(slot, source, listed.get(0)));
+            case LOOK, LOOK_AGAIN -> List.of(new MoveAction.ProbeRelease(slot, source, listed.get(0)));
             case LIST_COPIES -> List.of(new MoveAction.ListKeys(slot, target, 0, SlotRelay.MOST_KEYS));
             case DROP_COPIES -> List.of(new MoveAction.DropCopies(slot, target, listed));
             case LIST_IN_THE_WAY ->

@@ -48,7 +48,7 @@ public sealed interface MoveAction {
     }
 
     /** EXISTS, sent to the source, after a relay without an answer: if the slot was released, the answer is ASK. */
-    record Look(int slot, NodeId node, byte[] key) implements MoveAction {}
+    record ProbeRelease(int slot, NodeId node, byte[] key) implements MoveAction {}
 
     /** Deletes copies at a target whose source has not released the slot. */
     record DropCopies(int slot, NodeId node, List<byte[]> keys) implements MoveAction {

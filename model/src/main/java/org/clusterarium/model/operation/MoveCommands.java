@@ -28,7 +28,7 @@ public final class MoveCommands {
         if (action instanceof MoveAction.SetOwner owner) {
             return setSlot(slot, "NODE", owner.owner().value());
         }
-        if (action instanceof MoveAction.Look look) {
+        if (action instanceof MoveAction.ProbeRelease look) {
             return NodeCommand.ofBytes(List.of(bytes("EXISTS"), look.key()));
         }
         if (action instanceof MoveAction.Probe) {

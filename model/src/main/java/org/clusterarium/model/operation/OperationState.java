@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.SlotSet;
  * end and no step has failed since the last {@link OperationEvent.Resume}.
  */
 public final class OperationState {
-    private enum Wish {
+    private enum Request {
         RUN,
         PAUSE,
         CANCEL
@@ -29,7 +29,7 @@ public final class OperationState {
     private final Operation operation;
     private final List<StepStatus> statuses;
     private final Map<Integer, Reason> reasons;
-    private final Wish wish;
+    private final Request wish;
     private final Memory memory;
 
     /**
@@ -61,7 +61,7 @@ public final class OperationState {
     }
 
     private OperationState(
-            Operation operation, List<StepStatus> statuses, Map<Integer, Reason> reasons, Wish wish, Memory memory) {
+            Operation operation, List<StepStatus> statuses, Map<Integer, Reason> reasons, Request wish, Memory memory) {
         this.operation = operation;
         this.statuses = statuses;
         this.reasons = reasons;
@@ -71,7 +71,7 @@ public final class OperationState {
 
     public static OperationState of(Operation operation) {
         List<StepStatus> pending = Collections.nCopies(operation.steps().size(), StepStatus.PENDING);
-        return new OperationState(operation, pending, Map.of(), Wish.RUN, Memory.NONE);
+        return new OperationState(operation, pending, Map.of(), Request.RUN, Memory.NONE);
     }
 
     public Operation operation() {
@@ -141,16 +141,16 @@ public final class OperationState {
         if (statuses.stream().allMatch(status -> status == StepStatus.DONE)) {
             return OperationPhase.DONE;
         }
-        if (wish == Wish.CANCEL) {
+        if (wish == Request.CANCEL) {
             return underWay ? OperationPhase.CANCELLING : OperationPhase.CANCELLED;
         }
         if (failed) {
             return underWay ? OperationPhase.FAILING : OperationPhase.FAILED;
         }
-        if (statuses.contains(StepStatus.INTERRUPTED) && !underWay && wish == Wish.PAUSE) {
+        if (statuses.contains(StepStatus.INTERRUPTED) && !underWay && wish == Request.PAUSE) {
             return OperationPhase.INTERRUPTED;
         }
-        if (wish == Wish.PAUSE) {
+        if (wish == Request.PAUSE) {
             return underWay ? OperationPhase.PAUSING : OperationPhase.PAUSED;
         }
         boolean untouched = statuses.stream().allMatch(status -> status == StepStatus.PENDING);
@@ -158,8 +158,8 @@ public final class OperationState {
     }
 
     /** The steps that may begin now, in order, each of which leaves room for the next. */
-    public List<OperationStep> ready(Lanes lanes) {
-        if (wish != Wish.RUN || statuses.contains(StepStatus.FAILED)) {
+    public List<OperationStep> ready(MoveConcurrency lanes) {
+        if (wish != Request.RUN || statuses.contains(StepStatus.FAILED)) {
             return List.of();
         }
         int stage = operation.steps().stream()
@@ -189,7 +189,7 @@ public final class OperationState {
                 .anyMatch(move -> !move.slots().and(slots).isEmpty());
     }
 
-    private static boolean hasRoom(OperationStep step, List<OperationStep> taken, Lanes lanes) {
+    private static boolean hasRoom(OperationStep step, List<OperationStep> taken, MoveConcurrency lanes) {
         if (step.move().isEmpty()) {
             return taken.isEmpty();
         }
@@ -216,7 +216,7 @@ public final class OperationState {
         Memory then = memory.with(event);
         return switch (event) {
             case OperationEvent.Begun begun -> {
-                require(wish == Wish.RUN, "step " + begun.step() + " cannot begin now");
+                require(wish == Request.RUN, "step " + begun.step() + " cannot begin now");
                 require(status(checked(begun.step())) != StepStatus.DONE, "step " + begun.step() + " is done");
                 yield step(begun.step(), StepStatus.BEGUN, false, then);
             }
@@ -232,17 +232,17 @@ public final class OperationState {
                 yield new OperationState(operation, after.statuses, all, wish, then);
             }
             case OperationEvent.Pause pause -> {
-                require(wish != Wish.CANCEL, "it was cancelled");
-                yield new OperationState(operation, statuses, reasons, Wish.PAUSE, then);
+                require(wish != Request.CANCEL, "it was cancelled");
+                yield new OperationState(operation, statuses, reasons, Request.PAUSE, then);
             }
-            case OperationEvent.Cancel cancel -> new OperationState(operation, statuses, reasons, Wish.CANCEL, then);
+            case OperationEvent.Cancel cancel -> new OperationState(operation, statuses, reasons, Request.CANCEL, then);
             case OperationEvent.Interrupted interrupted ->
                 new OperationState(
-                        operation, replaced(StepStatus.BEGUN, StepStatus.INTERRUPTED), reasons, Wish.PAUSE, then);
+                        operation, replaced(StepStatus.BEGUN, StepStatus.INTERRUPTED), reasons, Request.PAUSE, then);
             case OperationEvent.Resume resume -> {
-                require(!statuses.contains(StepStatus.BEGUN) || wish != Wish.CANCEL, "it is being cancelled");
+                require(!statuses.contains(StepStatus.BEGUN) || wish != Request.CANCEL, "it is being cancelled");
                 yield new OperationState(
-                        operation, replaced(StepStatus.FAILED, StepStatus.INTERRUPTED), reasons, Wish.RUN, then);
+                        operation, replaced(StepStatus.FAILED, StepStatus.INTERRUPTED), reasons, Request.RUN, then);
             }
         };
     }

@@ -101,7 +101,7 @@ public interface Operations {
     void proceed();
 
     /** Operations on this cluster whose application ended before they did, the newest first. */
-    CompletionStage<List<LeftOperation>> left();
+    CompletionStage<List<UnfinishedOperation>> left();
 
     /** Goes on with one that was left. */
     CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace);

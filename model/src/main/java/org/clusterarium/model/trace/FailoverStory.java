@@ -47,7 +47,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** The story that begins at a moment, with or without a fault: also that of a manual failover. */
     public static FailoverStory since(Timeline timeline, long startMicros, long nowMicros) {
-        StoryTeller teller = new StoryTeller(startMicros, timeline.snapshotAt(startMicros - 1));
+        StoryBuilder teller = new StoryBuilder(startMicros, timeline.snapshotAt(startMicros - 1));
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
         teller.prepare(events);
         events.forEach(teller::tell);

@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.history.History;
-import org.clusterarium.model.key.KeyDesk;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.trace.PastEvents;
 import org.clusterarium.model.trace.Timeline;
@@ -96,7 +96,7 @@ public interface Deployment {
     }
 
     /** Looks at single keys, and changes them; absent where no server can be asked, as in a recording or a simulation. */
-    default Optional<KeyDesk> keys() {
+    default Optional<KeyService> keys() {
         return Optional.empty();
     }
 }

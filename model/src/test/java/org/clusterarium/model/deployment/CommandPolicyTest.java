@@ -106,11 +106,11 @@ class CommandPolicyTest {
         "ZRANDMEMBER k %s"
     })
     void countsOfElementsHaveACeilingToo(String line) {
-        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_000))))
+        assertThat(ArgumentLimit.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_000))))
                 .isEmpty();
-        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_001))))
+        assertThat(ArgumentLimit.exceeded(ConnectionMode.OBSERVE, command(line.formatted(1_001))))
                 .isPresent();
-        assertThat(Ceiling.exceeded(ConnectionMode.OBSERVE, command(line.formatted(Long.MAX_VALUE))))
+        assertThat(ArgumentLimit.exceeded(ConnectionMode.OBSERVE, command(line.formatted(Long.MAX_VALUE))))
                 .isPresent();
     }
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterarium.model.parse.RelaySkill;
+import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
@@ -105,15 +105,15 @@ class SlotRelayTest {
         NodeReply watch = list("watch", new NodeReply.Whole(-2), list("noscript", "fast"));
         NodeReply setslot = list("cluster|setslot", new NodeReply.Whole(-4), list("admin", "stale"));
         NodeReply ok = NodeReply.Text.of("OK");
-        assertThat(RelaySkill.shownBy(List.of(list(watch, setslot), ok))).isTrue();
-        assertThat(RelaySkill.withstands(redis)).isTrue();
-        assertThat(RelaySkill.withstands(valkey)).isFalse();
-        assertThat(RelaySkill.withstands(NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
+        assertThat(RelaySupport.shownBy(List.of(list(watch, setslot), ok))).isTrue();
+        assertThat(RelaySupport.withstands(redis)).isTrue();
+        assertThat(RelaySupport.withstands(valkey)).isFalse();
+        assertThat(RelaySupport.withstands(NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
                 .isFalse();
-        assertThat(RelaySkill.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
+        assertThat(RelaySupport.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
                 .as("servers before 7.0")
                 .isFalse();
-        assertThat(RelaySkill.shownBy(List.of(list(watch, setslot), new NodeReply.Failure("NOPERM"))))
+        assertThat(RelaySupport.shownBy(List.of(list(watch, setslot), new NodeReply.Failure("NOPERM"))))
                 .isFalse();
     }
 }

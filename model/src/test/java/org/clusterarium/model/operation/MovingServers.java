@@ -121,7 +121,7 @@ final class MovingServers {
             return setOwner(action.node(), owner.owner(), slot);
         } else if (action instanceof MoveAction.RelayKeys relay) {
             return relay(server, relay, random);
-        } else if (action instanceof MoveAction.Look look) {
+        } else if (action instanceof MoveAction.ProbeRelease look) {
             return look(server, look, random);
         } else if (action instanceof MoveAction.DropCopies drop) {
             drop.keys().forEach(key -> server.data.get(0).remove(text(key)));
@@ -171,7 +171,7 @@ final class MovingServers {
     }
 
     /** After its second answer the source has read all that was sent before. */
-    private MoveAnswer look(Server source, MoveAction.Look look, SplittableRandom random) {
+    private MoveAnswer look(Server source, MoveAction.ProbeRelease look, SplittableRandom random) {
         if (random.nextBoolean()) {
             settle();
         }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class OperationTest {
     private static final Reason FULL = Reason.of(PlanObstacle.SAID, "OOM target full");
     private static final ClusterTopology BEFORE = Clusters.fresh(3, 1, 1);
-    private static final Lanes RUNNER = new Lanes(4, 16);
+    private static final MoveConcurrency RUNNER = new MoveConcurrency(4, 16);
 
     @Test
     void movesAreCutAndRunBesideEachOtherWithoutMeeting() {
@@ -53,10 +53,10 @@ class OperationTest {
         assertThat(operation.steps()).last().matches(step -> step.stage() == 1);
         OperationState state = OperationState.of(operation);
         assertThat(state.phase()).isEqualTo(OperationPhase.READY);
-        assertThat(state.ready(Lanes.DISJOINT))
+        assertThat(state.ready(MoveConcurrency.DISJOINT))
                 .describedAs("all go to one target")
                 .hasSize(1);
-        List<OperationStep> three = state.ready(new Lanes(1, 3));
+        List<OperationStep> three = state.ready(new MoveConcurrency(1, 3));
         assertThat(three).hasSize(3);
         assertThat(three.stream()
                         .map(step -> step.move().orElseThrow().source())
@@ -87,7 +87,7 @@ class OperationTest {
         Seeds.each(150, random -> {
             int events = random.nextInt(1, 151);
             Operation operation = rebalance();
-            Lanes lanes = new Lanes(1, 1 + random.nextInt(3));
+            MoveConcurrency lanes = new MoveConcurrency(1, 1 + random.nextInt(3));
             OperationState state = OperationState.of(operation);
             StringBuilder text = new StringBuilder();
             JournalCodec.writeHeader(operation, text);
@@ -133,18 +133,18 @@ class OperationTest {
         OperationState begun = OperationState.of(rebalance()).after(new OperationEvent.Begun(0));
         OperationState pausing = begun.after(new OperationEvent.Pause());
         assertThat(pausing.phase()).isEqualTo(OperationPhase.PAUSING);
-        assertThat(pausing.ready(Lanes.DISJOINT)).isEmpty();
+        assertThat(pausing.ready(MoveConcurrency.DISJOINT)).isEmpty();
         OperationState paused = pausing.after(new OperationEvent.Stopped(0));
         assertThat(paused.phase()).isEqualTo(OperationPhase.PAUSED);
         OperationState resumed = paused.after(new OperationEvent.Resume());
-        assertThat(resumed.ready(Lanes.DISJOINT))
+        assertThat(resumed.ready(MoveConcurrency.DISJOINT))
                 .extracting(OperationStep::number)
                 .containsExactly(0);
         OperationState failed = begun.after(new OperationEvent.Failed(0, FULL));
         assertThat(failed.phase()).isEqualTo(OperationPhase.FAILED);
         assertThat(failed.reason(0)).contains(FULL);
-        assertThat(failed.ready(Lanes.DISJOINT)).isEmpty();
-        assertThat(failed.after(new OperationEvent.Resume()).ready(Lanes.DISJOINT))
+        assertThat(failed.ready(MoveConcurrency.DISJOINT)).isEmpty();
+        assertThat(failed.after(new OperationEvent.Resume()).ready(MoveConcurrency.DISJOINT))
                 .extracting(OperationStep::number)
                 .containsExactly(0);
         assertThat(begun.after(new OperationEvent.Cancel()).phase()).isEqualTo(OperationPhase.CANCELLING);
@@ -325,7 +325,7 @@ class OperationTest {
                         .toList());
     }
 
-    private static void assertNoNodeIsOverloaded(OperationState state, Lanes lanes) {
+    private static void assertNoNodeIsOverloaded(OperationState state, MoveConcurrency lanes) {
         List<SlotMove> moves = state.steps(StepStatus.BEGUN).stream()
                 .flatMap(step -> step.move().stream())
                 .toList();
@@ -335,7 +335,7 @@ class OperationTest {
                 .isLessThanOrEqualTo(lanes.perTarget());
     }
 
-    private static OperationEvent event(OperationState state, Lanes lanes, SplittableRandom random) {
+    private static OperationEvent event(OperationState state, MoveConcurrency lanes, SplittableRandom random) {
         List<OperationStep> ready = state.ready(lanes);
         List<OperationStep> underWay = state.steps(StepStatus.BEGUN);
         int dice = random.nextInt(100);

@@ -13,8 +13,8 @@ import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.model.watch.WhatIfQuestion;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.lesson.Lesson;
@@ -91,7 +91,7 @@ public final class LearningScenes {
     private record OfferedForecasts(Scenario lab) implements Simulations {
         @Override
         public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> news) {
-            Blow blow = new Blow(question.lost(), List.of());
+            InjectedFault blow = new InjectedFault(question.lost(), List.of());
             Scenario asked = lab.with(lab.stage().changed(question.variant()));
             try (Forecaster forecaster = new Forecaster(asked, blow, runs, unseen -> {})) {
                 return CompletableFuture.completedFuture(forecaster.await());

@@ -10,7 +10,7 @@ import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedAnswer;
@@ -50,9 +50,9 @@ final class OfferedConnections implements Connections {
     @Override
     public CompletionStage<ConnectReport> test(ConnectionSettings settings, Secrets secrets) {
         List<ClusterNode> nodes = cluster.topology().nodes();
-        List<NodeWay> ways = new ArrayList<>();
+        List<NodeRoute> ways = new ArrayList<>();
         for (int node = 0; node < nodes.size(); node++) {
-            ways.add(new NodeWay(
+            ways.add(new NodeRoute(
                     nodes.get(node).id(),
                     NodeAddress.of(CONTAINERS + (node + 2), FIRST_PORT),
                     Optional.of(new NodeAddress("localhost", FIRST_PORT + 1 + node, 0))));

@@ -16,7 +16,6 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -26,6 +25,7 @@ import org.clusterarium.model.operation.OperationStep;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.StepStatus;
 import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.BackupContent;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Measure;
@@ -191,7 +191,7 @@ final class StandingOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<List<LeftOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> left() {
         return CompletableFuture.completedFuture(List.of());
     }
 

@@ -39,7 +39,7 @@ public final class Forecaster implements AutoCloseable {
      * @param wanted number of runs; their seeds count from 1
      * @param news told of all runs so far after each, on another thread
      */
-    public Forecaster(Scenario scenario, Blow blow, int wanted, Consumer<Forecast> news) {
+    public Forecaster(Scenario scenario, InjectedFault blow, int wanted, Consumer<Forecast> news) {
         this(scenario, seeded -> Trial.play(seeded, blow), wanted, news);
     }
 
@@ -114,7 +114,7 @@ public final class Forecaster implements AutoCloseable {
     }
 
     /** The scenario of one of the runs, with the fault in it, so that users can watch it. */
-    public static Scenario scenarioOf(Scenario scenario, Blow blow, long seed) {
+    public static Scenario scenarioOf(Scenario scenario, InjectedFault blow, long seed) {
         return Trial.withBlow(scenarioOf(scenario, seed), blow);
     }
 

@@ -30,24 +30,24 @@ final class Trial implements SimulationObserver {
 
     private final VirtualRun run;
     private final Scenario scenario;
-    private final Blow blow;
+    private final InjectedFault blow;
     private long blowMicros = Long.MAX_VALUE;
     private OptionalLong agreedMicros = OptionalLong.empty();
     private OptionalLong promotedMicros = OptionalLong.empty();
 
-    private Trial(Scenario scenario, Blow blow) {
+    private Trial(Scenario scenario, InjectedFault blow) {
         this.scenario = scenario;
         this.blow = blow;
         run = VirtualRun.of(scenario);
         run.simulation().observe(this);
     }
 
-    static ForecastRun play(Scenario scenario, Blow blow) {
+    static ForecastRun play(Scenario scenario, InjectedFault blow) {
         return new Trial(scenario, blow).play();
     }
 
     /** The scenario with the fault in it, so that users can watch the same run. */
-    static Scenario withBlow(Scenario scenario, Blow blow) {
+    static Scenario withBlow(Scenario scenario, InjectedFault blow) {
         Trial trial = new Trial(scenario, blow);
         trial.strike();
         return trial.run.scenario();

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.observe.ChangeWitness;
+import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.observe.MemberFilter;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
-import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.SentinelReader;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
@@ -45,7 +45,7 @@ final class VirtualWatch {
     private final BusTap tap;
     private final VirtualSentinels sentinels;
     private final NodeReader reader;
-    private final ReplicationLens replication;
+    private final ReplicationAssembler replication;
     private final Map<NodeAddress, NodeObservation> observed = new LinkedHashMap<>();
     private OwnViews views = new OwnViews(Map.of());
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
@@ -57,7 +57,7 @@ final class VirtualWatch {
         simulation = run.simulation();
         tap = new BusTap(simulation, timeline, run.setup()::identify);
         simulation.observe(tap);
-        replication = new ReplicationLens(run.setup().dead());
+        replication = new ReplicationAssembler(run.setup().dead());
         reader = new NodeReader(onlooker, simulation::nowMicros, new Context());
         sentinels = new VirtualSentinels(
                 simulation.nodes().stream().filter(this::isSentinel).toList(),
@@ -131,7 +131,7 @@ final class VirtualWatch {
                 MonitoredGroups.of(replication.look(MemberFilter.withoutRemoved(observations())), told);
         DeploymentSnapshot next = MonitoredGroups.withSentinels(
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
-        ChangeWitness.inLab(latest, next).forEach(timeline::append);
+        ChangeDetector.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
             timeline.append(new TraceEvent.CoverageChanged(now, covered));

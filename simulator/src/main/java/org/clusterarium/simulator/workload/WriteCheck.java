@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.clusterarium.model.check.Wholeness;
+import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.trace.Timeline;
@@ -26,7 +26,7 @@ public final class WriteCheck {
     /** Looks at the newest snapshot; starts a check if it is time. Always called by the same thread; never blocks. */
     public void consider(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
-        wholeSinceMicros = Wholeness.isWhole(snapshot) ? Math.min(wholeSinceMicros, now) : Long.MAX_VALUE;
+        wholeSinceMicros = Completeness.isWhole(snapshot) ? Math.min(wholeSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = lastFault(timeline, checkedMicros);
         // what a fault does is seen a little later
         long calmSinceMicros = Math.max(wholeSinceMicros, fault.orElse(0));

@@ -27,8 +27,8 @@ class ForecasterTest {
     @Test
     void aHostThatDiesCostsAboutTheTimeoutAndTheElection() {
         AtomicInteger news = new AtomicInteger();
-        try (Forecaster forecaster =
-                new Forecaster(TWIN, new Blow(List.of("host02"), List.of()), 12, told -> news.incrementAndGet())) {
+        try (Forecaster forecaster = new Forecaster(
+                TWIN, new InjectedFault(List.of("host02"), List.of()), 12, told -> news.incrementAndGet())) {
             Forecast forecast = forecaster.await();
             assertThat(news).hasValue(12);
             assertThat(forecast.isComplete()).isTrue();
@@ -40,14 +40,14 @@ class ForecasterTest {
             assertThat(forecast.histogram(10).bars()).hasSizeBetween(1, 11);
             // the same question has the same answer
             ForecastRun first = forecast.runs().getFirst();
-            assertThat(Trial.play(TWIN.withWrites(150).withSeed(1), new Blow(List.of("host02"), List.of())))
+            assertThat(Trial.play(TWIN.withWrites(150).withSeed(1), new InjectedFault(List.of("host02"), List.of())))
                     .isEqualTo(first);
         }
     }
 
     @Test
     void aRunCanBeWatched() {
-        Blow blow = new Blow(List.of("host02"), List.of());
+        InjectedFault blow = new InjectedFault(List.of("host02"), List.of());
         ForecastRun run = Trial.play(TWIN.withWrites(150).withSeed(5), blow);
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options("run 5", Forecaster.scenarioOf(TWIN, blow, 5)));
         lab.runFor(12 * SECOND);
@@ -66,7 +66,7 @@ class ForecasterTest {
 
     @Test
     void withoutAMajorityNothingRecovers() {
-        Blow two = new Blow(List.of("host01", "host02"), List.of());
+        InjectedFault two = new InjectedFault(List.of("host01", "host02"), List.of());
         ForecastRun run = Trial.play(TWIN.withSeed(1), two);
         assertThat(run.isRecovered()).isFalse();
         assertThat(run.promotedMicros()).isEmpty();
@@ -75,7 +75,7 @@ class ForecasterTest {
 
     @Test
     void whoeverIsCutOffIsReplacedToo() {
-        ForecastRun run = Trial.play(TWIN.withSeed(2), new Blow(List.of(), List.of("host03")));
+        ForecastRun run = Trial.play(TWIN.withSeed(2), new InjectedFault(List.of(), List.of("host03")));
         assertThat(run.isRecovered()).isTrue();
         assertThat(run.longestMicros()).isBetween(SECOND / 2, 4 * SECOND);
         assertThat(run.lostWrites().orElseThrow())
@@ -85,8 +85,9 @@ class ForecasterTest {
 
     @Test
     void whatIsNotThereIsNamed() {
-        assertThatThrownBy(() -> new Blow(List.of(), List.of())).hasMessageContaining("Say which");
-        try (Forecaster forecaster = new Forecaster(TWIN, new Blow(List.of("host09"), List.of()), 2, told -> {})) {
+        assertThatThrownBy(() -> new InjectedFault(List.of(), List.of())).hasMessageContaining("Say which");
+        try (Forecaster forecaster =
+                new Forecaster(TWIN, new InjectedFault(List.of("host09"), List.of()), 2, told -> {})) {
             assertThatThrownBy(forecaster::await)
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("host09")

@@ -21,7 +21,7 @@ class ReplicationForecastTest {
                     new VirtualLab.Options("one", new LabOptions(3, 1, 2, 6_379, 2_000, "redis-7.0", 3), 1))
             .latest();
     private static final Scenario TWIN = Scenario.of(new Scenario.Replicated(ReplicationTwin.of(SHOWN, Map.of())), 1);
-    private static final Blow MASTER = new Blow(List.of("host01"), List.of());
+    private static final InjectedFault MASTER = new InjectedFault(List.of("host01"), List.of());
 
     @Test
     void aMasterThatDiesIsReplacedAfterItsTimeout() {
@@ -43,10 +43,10 @@ class ReplicationForecastTest {
     @Test
     void oneServerCanDieAloneAndTheLastSentinelPromotesNobody() {
         String master = "127.0.0.11:6379";
-        assertThat(Trial.play(TWIN.withWrites(50), new Blow(List.of(master), List.of()))
+        assertThat(Trial.play(TWIN.withWrites(50), new InjectedFault(List.of(master), List.of()))
                         .longestMicros())
                 .isGreaterThan(2 * SECOND);
-        ForecastRun two = Trial.play(TWIN.withWrites(50), new Blow(List.of("host01", "host02"), List.of()));
+        ForecastRun two = Trial.play(TWIN.withWrites(50), new InjectedFault(List.of("host01", "host02"), List.of()));
         assertThat(two.isRecovered()).isFalse();
         assertThat(two.promotedMicros()).isEmpty();
     }

@@ -22,7 +22,8 @@ class SplitBrainForecastTest {
 
     private static double foretold() {
         Scenario scenario = Scenario.of(SHAPE, 1).withWrites(WRITES_PER_SECOND);
-        try (Forecaster forecaster = new Forecaster(scenario, new Blow(List.of(), List.of("host01")), 12, news -> {})) {
+        try (Forecaster forecaster =
+                new Forecaster(scenario, new InjectedFault(List.of(), List.of("host01")), 12, news -> {})) {
             Forecast forecast = forecaster.await();
             assertThat(forecast.notRecovered()).isZero();
             return forecast.lostWrites();

@@ -9,8 +9,8 @@ import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Variant;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Twin.Member;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -55,7 +55,7 @@ class TwinTest {
     }
 
     private static Forecast deathOfAHost(Twin twin) {
-        Blow blow = new Blow(List.of(twin.hosts().getFirst().name()), List.of());
+        InjectedFault blow = new InjectedFault(List.of(twin.hosts().getFirst().name()), List.of());
         try (Forecaster forecaster = new Forecaster(Scenario.of(twin, 1), blow, 3, news -> {})) {
             return forecaster.await();
         }

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.Spread;
-import org.clusterarium.simulator.forecast.Blow;
 import org.clusterarium.simulator.forecast.Forecaster;
+import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.test.bench.MeasuredFailovers.Failover;
@@ -87,7 +87,7 @@ class ForecastBenchmark {
     static Forecast forecast(ServerProcess.Kind kind, int nodes, int timeoutMillis, int runs) {
         String label = kind == ServerProcess.Kind.VALKEY_9 ? "valkey-9.1" : "redis-7.0";
         LabOptions shape = new LabOptions(3, nodes / 2, 1, 7_000, timeoutMillis, label);
-        Blow blow = new Blow(List.of("127.0.0.12:7000"), List.of());
+        InjectedFault blow = new InjectedFault(List.of("127.0.0.12:7000"), List.of());
         try (Forecaster forecaster = new Forecaster(Scenario.of(shape, 1), blow, runs, news -> {})) {
             return forecaster.await();
         }

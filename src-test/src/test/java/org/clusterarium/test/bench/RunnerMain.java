@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.operation.run.OperationListener;
@@ -15,8 +15,8 @@ import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -93,9 +93,9 @@ final class RunnerMain {
                 AddressMap.EMPTY,
                 Tunnel.NONE,
                 new AuditLog(folder.resolve("audit"), settings, "bench", Clock.systemUTC()));
-        try (LettuceClusterGateway gateway = LettuceClusterGateway.brief(options);
+        try (ServerGateway gateway = ServerGateway.brief(options);
                 OperationRun course = OperationRun.begin(
-                        new OperationMeans(gateway.carryingOut(), SecretSupplier.NONE, gateway, folder),
+                        new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, folder),
                         new OperationJournals(folder.resolve("journals"), complaint -> {}),
                         plan,
                         now,

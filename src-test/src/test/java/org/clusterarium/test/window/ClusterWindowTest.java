@@ -86,7 +86,7 @@ class ClusterWindowTest {
         NodeId target = masters().get(1).id();
         SlotSet before = slots(target);
         SlotSet chosen = select(source);
-        Hand.drag(onSlots(chosen), place(target));
+        WindowRobot.drag(onSlots(chosen), place(target));
         window.awaitText("staged-summary", String.format("%,d slots", chosen.size()));
         assertThat(slots(target)).as("nothing runs before Apply").isEqualTo(before);
         window.picture("cluster-staged");
@@ -117,7 +117,7 @@ class ClusterWindowTest {
         NodeId source = masters().get(2).id();
         NodeId target = masters().get(0).id();
         SlotSet chosen = select(source);
-        Hand.drag(onSlots(chosen), line(target));
+        WindowRobot.drag(onSlots(chosen), line(target));
         window.awaitText("staged-summary", "slots");
         assertThat(window.get(() -> window.window()
                         .staged()
@@ -130,10 +130,10 @@ class ClusterWindowTest {
         window.click("operation-discard");
 
         NodeId replica = replicaOf(source);
-        Hand.drag(place(replica), place(target));
+        WindowRobot.drag(place(replica), place(target));
         apply();
         awaitMaster(replica, target);
-        Hand.drag(line(replica), line(source));
+        WindowRobot.drag(line(replica), line(source));
         apply();
         awaitMaster(replica, source);
     }
@@ -142,12 +142,12 @@ class ClusterWindowTest {
     void whatIsDraggedCanBeCalledOff() {
         SlotSet chosen = select(masters().get(0).id());
         Point2D target = place(masters().get(1).id());
-        Hand.press(onSlots(chosen));
-        Hand.move(onSlots(chosen), target);
+        WindowRobot.press(onSlots(chosen));
+        WindowRobot.move(onSlots(chosen), target);
         assertThat(window.text("drag-ghost")).startsWith(chosen.size() + " slots →");
         window.picture("cluster-drag");
         window.key(KeyCode.ESCAPE);
-        Hand.release(target);
+        WindowRobot.release(target);
         assertThat(window.isShown("drag-ghost")).isFalse();
         assertThat(window.get(() -> window.window().staged().staged().get())).isEmpty();
     }
@@ -296,7 +296,7 @@ class ClusterWindowTest {
     /** Drags over some slots of a master, in the map. */
     private static SlotSet select(NodeId master) {
         int first = slots(master).ranges().get(0).first();
-        Hand.drag(onSlot(first + 200), onSlot(first + 900));
+        WindowRobot.drag(onSlot(first + 200), onSlot(first + 900));
         SlotSet chosen = window.get(() -> window.window().selection().slots().get());
         assertThat(chosen.size()).isBetween(400, 1_000);
         assertThat(slots(master).and(chosen)).isEqualTo(chosen);

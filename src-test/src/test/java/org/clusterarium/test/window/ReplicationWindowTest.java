@@ -124,7 +124,7 @@ class ReplicationWindowTest {
         server(heir).restart();
         Await.until("the old master is back", 20, () -> window.answering() == 3);
         Await.until("it is a master by itself", 20, () -> shown(heir).isMaster());
-        Hand.drag(place(heir), place(last));
+        WindowRobot.drag(place(heir), place(last));
         apply(true);
         awaitFollowing(last, heir, 3 - heir - last);
         assertThat(server(heir).cli("GET", "key")).isEqualTo("value");

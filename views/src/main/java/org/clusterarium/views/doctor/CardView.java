@@ -42,7 +42,7 @@ final class CardView extends VBox {
     private static final int MOST_LINKS = 2;
 
     CardView(DoctorReport.Card card, Messages texts, Way way) {
-        Look look = Look.of(card.severity());
+        SeverityStyle look = SeverityStyle.of(card.severity());
         getStyleClass().add("doctor-card");
         Pill.setTone(this, look.tone());
         FontIcon icon = look.icon();

@@ -187,7 +187,7 @@ public final class DoctorView extends VBox {
             words.setHgrow(Priority.ALWAYS);
             getColumnConstraints().setAll(mark, words);
             for (DoctorReport.AreaLine line : areas) {
-                Look look = Look.of(line.condition());
+                SeverityStyle look = SeverityStyle.of(line.condition());
                 FontIcon icon = look.icon();
                 Pill.setTone(icon, look.tone());
                 Label text = DoctorView.wrapped(new Label(line.name() + ": " + line.text()));

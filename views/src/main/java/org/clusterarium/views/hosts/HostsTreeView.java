@@ -20,7 +20,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.hosts.HostsTreeViewModel.HostBranch;
 import org.clusterarium.views.moment.SelectionViewModel;
-import org.clusterarium.views.operation.Cargo;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
 
@@ -80,7 +80,7 @@ public final class HostsTreeView extends TreeView<TreeLine> {
         addEventFilter(MouseEvent.MOUSE_PRESSED, event -> pressed = nodeAt(event));
         setOnDragDetected(event -> pressed.ifPresent(node -> {
             startFullDrag();
-            drag.begin(new Cargo.Node(node));
+            drag.begin(new DragContent.Node(node));
             event.consume();
         }));
         addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {

@@ -18,11 +18,11 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -203,17 +203,17 @@ public final class KeyDetailsViewModel {
                                 .isPresent()));
     }
 
-    private Optional<KeyDesk> desk() {
+    private Optional<KeyService> desk() {
         return moment.deployment().get().flatMap(Deployment::keys);
     }
 
     /** Only the answer to the latest question counts. */
-    private <T> void ask(Function<KeyDesk, CompletionStage<T>> asking, Consumer<T> then) {
+    private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then) {
         ask(asking, then, () -> false);
     }
 
     /** @param isWanted whether an answer counts although there was a later question */
-    private <T> void ask(Function<KeyDesk, CompletionStage<T>> asking, Consumer<T> then, BooleanSupplier isWanted) {
+    private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then, BooleanSupplier isWanted) {
         int asked = ++question;
         desk().ifPresent(desk -> asking.apply(desk)
                 .whenComplete((answer, failure) -> windowThread.execute(() -> {

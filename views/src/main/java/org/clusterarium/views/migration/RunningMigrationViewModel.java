@@ -38,7 +38,7 @@ final class RunningMigrationViewModel {
     record Figures(double copied, double compared, long bytesPerSecond) {}
 
     /** What the user has asked for, and the migration has not done yet. */
-    enum Wish {
+    enum Action {
         NONE,
         SWITCH,
         STOP
@@ -50,7 +50,7 @@ final class RunningMigrationViewModel {
     private final Awaited awaited;
     private final ReadOnlyObjectWrapper<MigrationStatus> status;
     private final ObjectProperty<Figures> figures = new SimpleObjectProperty<>(new Figures(0, 0, 0));
-    private final ObjectProperty<Wish> wish = new SimpleObjectProperty<>(Wish.NONE);
+    private final ObjectProperty<Action> wish = new SimpleObjectProperty<>(Action.NONE);
     private final ReadOnlyObjectWrapper<Optional<MigrationPreview>> plan =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty redirect = new SimpleStringProperty("");
@@ -100,7 +100,7 @@ final class RunningMigrationViewModel {
                     case STOPPED, FAILED -> new Figures(before.copied(), before.compared(), 0);
                 });
         if (hasEnded()) {
-            wish.set(Wish.NONE);
+            wish.set(Action.NONE);
             plan.set(Optional.empty());
         }
     }
@@ -127,7 +127,7 @@ final class RunningMigrationViewModel {
         return figures.get();
     }
 
-    Wish wish() {
+    Action wish() {
         return wish.get();
     }
 
@@ -146,7 +146,7 @@ final class RunningMigrationViewModel {
 
     /** Whether a switch is asked for or under way. */
     boolean isSwitching() {
-        return wish.get() == Wish.SWITCH || status.get().phase() == Phase.SWITCHING;
+        return wish.get() == Action.SWITCH || status.get().phase() == Phase.SWITCHING;
     }
 
     /** Whether the next switch leads to where the applications were at first. */
@@ -155,7 +155,7 @@ final class RunningMigrationViewModel {
     }
 
     boolean canPause() {
-        return !hasEnded() && wish.get() == Wish.NONE;
+        return !hasEnded() && wish.get() == Action.NONE;
     }
 
     void togglePause() {
@@ -170,7 +170,7 @@ final class RunningMigrationViewModel {
     }
 
     boolean canCompare() {
-        return status.get().phase() == Phase.FOLLOWING && wish.get() == Wish.NONE;
+        return status.get().phase() == Phase.FOLLOWING && wish.get() == Action.NONE;
     }
 
     void compare() {
@@ -179,7 +179,7 @@ final class RunningMigrationViewModel {
     }
 
     void stop() {
-        wish.set(Wish.STOP);
+        wish.set(Action.STOP);
         plan.set(Optional.empty());
         migration.stop();
         read();
@@ -236,7 +236,7 @@ final class RunningMigrationViewModel {
         }
         String command = redirect.get().strip();
         redirects.put(plan.get().orElseThrow().to().name(), command);
-        wish.set(Wish.SWITCH);
+        wish.set(Action.SWITCH);
         plan.set(Optional.empty());
         awaited.whenDone(migration.switchOver(command, areWritesStopped.get()), done -> switched(), failure -> {
             switched();
@@ -249,8 +249,8 @@ final class RunningMigrationViewModel {
 
     private void switched() {
         read();
-        if (wish.get() == Wish.SWITCH) {
-            wish.set(Wish.NONE);
+        if (wish.get() == Action.SWITCH) {
+            wish.set(Action.NONE);
         }
     }
 }

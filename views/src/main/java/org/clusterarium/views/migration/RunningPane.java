@@ -22,8 +22,8 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.migration.RunningMigrationViewModel.Action;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
-import org.clusterarium.views.migration.RunningMigrationViewModel.Wish;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The migration while it runs, and after it has stopped. */
@@ -78,7 +78,7 @@ final class RunningPane extends VBox {
             compare.setDisable(!model.canCompare());
             toSwitch.setText(parts.texts.get(model.isWayBack() ? "button.plan-switch.back" : "button.plan-switch"));
             toSwitch.setDisable(!model.canPlanSwitch() || model.plan().get().isPresent());
-            stop.setDisable(model.wish() == Wish.STOP);
+            stop.setDisable(model.wish() == Action.STOP);
             finish.setDisable(model.isSwitching() || !page.awaited().isIdle());
         }));
         return PageParts.row(pause, compare, toSwitch, stop, resume, finish, leave, pace);
@@ -95,7 +95,7 @@ final class RunningPane extends VBox {
                 .subscribe(now -> trouble.getChildren()
                         .setAll(now.map(parts::notice).stream().toList())));
         parts.keep(model.subscribe(() -> {
-            wish.setText(model.wish() == Wish.NONE ? "" : parts.texts.get("wish." + model.wish()));
+            wish.setText(model.wish() == Action.NONE ? "" : parts.texts.get("wish." + model.wish()));
             switched.setText(status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
             List.of(wish, switched)
                     .forEach(line -> Parts.show(line, !line.getText().isEmpty()));

@@ -94,13 +94,13 @@ public final class DragGhost extends Pane {
     private String words(Drag drag) {
         NodeNames names = NodeNames.of(moment.snapshot().get());
         Optional<String> target = drag.target().filter(id -> drag.fits()).map(names::of);
-        return switch (drag.cargo()) {
-            case Cargo.Slots slots -> {
+        return switch (drag.dragged()) {
+            case DragContent.Slots slots -> {
                 int size = slots.slots().size();
                 yield target.map(name -> messages.get("drag.slots.to", size, name, size))
                         .orElseGet(() -> messages.get("drag.slots", size, size));
             }
-            case Cargo.Node node ->
+            case DragContent.Node node ->
                 target.map(name -> messages.get("drag.node.to", names.of(node.id()), name))
                         .orElseGet(() -> messages.get("drag.node", names.of(node.id())));
         };

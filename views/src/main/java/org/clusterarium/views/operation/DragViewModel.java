@@ -42,7 +42,7 @@ public final class DragViewModel {
      * @param target the node under the pointer
      * @param refusal why it cannot be dropped there; empty if it can, or while it is over nothing
      */
-    public record Drag(Cargo cargo, Optional<NodeId> target, Optional<Refusal> refusal) {
+    public record Drag(DragContent dragged, Optional<NodeId> target, Optional<Refusal> refusal) {
         /** Whether letting go now stages something. */
         public boolean fits() {
             return target.isPresent() && refusal.isEmpty();
@@ -60,15 +60,15 @@ public final class DragViewModel {
         return drag.getReadOnlyProperty();
     }
 
-    public void begin(Cargo cargo) {
-        drag.set(Optional.of(new Drag(cargo, Optional.empty(), general())));
+    public void begin(DragContent dragged) {
+        drag.set(Optional.of(new Drag(dragged, Optional.empty(), general())));
     }
 
     /** The pointer is over a node, or over none. */
     public void over(Optional<NodeId> target) {
         drag.get().filter(now -> !now.target().equals(target)).ifPresent(now -> {
-            Optional<Refusal> refusal = general().or(() -> target.flatMap(node -> refusal(now.cargo(), node)));
-            drag.set(Optional.of(new Drag(now.cargo(), target, refusal)));
+            Optional<Refusal> refusal = general().or(() -> target.flatMap(node -> refusal(now.dragged(), node)));
+            drag.set(Optional.of(new Drag(now.dragged(), target, refusal)));
         });
     }
 
@@ -77,7 +77,7 @@ public final class DragViewModel {
         Optional<Drag> dropped = drag.get();
         drag.set(Optional.empty());
         dropped.filter(Drag::fits)
-                .ifPresent(now -> put(now.cargo(), now.target().orElseThrow()));
+                .ifPresent(now -> put(now.dragged(), now.target().orElseThrow()));
     }
 
     public void cancel() {
@@ -85,22 +85,22 @@ public final class DragViewModel {
     }
 
     /** Why a node cannot get the slots or the follower; empty if it can. */
-    public Optional<Refusal> refusalOf(Cargo cargo, NodeId target) {
-        return general().or(() -> refusal(cargo, target));
+    public Optional<Refusal> refusalOf(DragContent dragged, NodeId target) {
+        return general().or(() -> refusal(dragged, target));
     }
 
     /** Stages it without a drag, as from a menu; does nothing if it cannot be. */
-    public void put(Cargo cargo, NodeId target) {
-        if (refusalOf(cargo, target).isPresent()) {
+    public void put(DragContent dragged, NodeId target) {
+        if (refusalOf(dragged, target).isPresent()) {
             return;
         }
-        switch (cargo) {
-            case Cargo.Slots slots -> {
+        switch (dragged) {
+            case DragContent.Slots slots -> {
                 selection.slots().set(SlotSet.EMPTY);
                 selection.slot().set(SelectionViewModel.NO_SLOT);
                 staged.stageSlots(slots.slots(), target);
             }
-            case Cargo.Node node -> staged.stageReplica(node.id(), target);
+            case DragContent.Node node -> staged.stageReplica(node.id(), target);
         }
     }
 
@@ -111,10 +111,10 @@ public final class DragViewModel {
         return moment.live().get() ? Optional.empty() : Optional.of(Refusal.NOT_LIVE);
     }
 
-    private Optional<Refusal> refusal(Cargo cargo, NodeId target) {
+    private Optional<Refusal> refusal(DragContent dragged, NodeId target) {
         ClusterTopology topology = moment.snapshot().get().topology();
         Optional<ClusterNode> master = topology.node(target);
-        if (cargo instanceof Cargo.Node node && node.id().equals(target)) {
+        if (dragged instanceof DragContent.Node node && node.id().equals(target)) {
             return Optional.of(Refusal.SAME_NODE);
         }
         if (master.filter(ClusterNode::isMaster).isEmpty()) {
@@ -123,12 +123,12 @@ public final class DragViewModel {
         if (master.filter(ClusterNode::isUsable).isEmpty()) {
             return Optional.of(Refusal.NOT_REACHABLE);
         }
-        return switch (cargo) {
-            case Cargo.Slots slots ->
+        return switch (dragged) {
+            case DragContent.Slots slots ->
                 slots.slots().minus(master.get().slots()).isEmpty() && !isStaged(slots.slots())
                         ? Optional.of(Refusal.THERE_ALREADY)
                         : Optional.empty();
-            case Cargo.Node node -> topology.node(node.id()).flatMap(moved -> refusalOf(moved, target));
+            case DragContent.Node node -> topology.node(node.id()).flatMap(moved -> refusalOf(moved, target));
         };
     }
 

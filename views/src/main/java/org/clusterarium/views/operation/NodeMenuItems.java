@@ -41,7 +41,7 @@ public final class NodeMenuItems {
             return List.of();
         }
         List<MenuItem> items = new ArrayList<>();
-        items.add(targets(messages.get("menu.moveTo", slots().size()), new Cargo.Slots(slots())));
+        items.add(targets(messages.get("menu.moveTo", slots().size()), new DragContent.Slots(slots())));
         MenuItem clear = new MenuItem(messages.get("menu.clear"));
         clear.setOnAction(event -> selection.slots().set(SlotSet.EMPTY));
         items.add(clear);
@@ -56,7 +56,7 @@ public final class NodeMenuItems {
             return items;
         }
         if (!slots().isEmpty()) {
-            items.add(item(messages.get("menu.moveHere", slots().size()), new Cargo.Slots(slots()), id));
+            items.add(item(messages.get("menu.moveHere", slots().size()), new DragContent.Slots(slots()), id));
         }
         if (!node.get().slots().isEmpty()) {
             MenuItem all = new MenuItem(messages.get("menu.selectAll", name(id)));
@@ -64,31 +64,31 @@ public final class NodeMenuItems {
             items.add(all);
         }
         if (moment.snapshot().get().topology().canFollow(node.get())) {
-            items.add(targets(messages.get("menu.follow"), new Cargo.Node(id)));
+            items.add(targets(messages.get("menu.follow"), new DragContent.Node(id)));
         }
         return items;
     }
 
-    private Menu targets(String title, Cargo cargo) {
+    private Menu targets(String title, DragContent dragged) {
         Menu menu = new Menu(title);
         moment.snapshot().get().topology().masters().stream()
                 .filter(master ->
-                        !(cargo instanceof Cargo.Node node && node.id().equals(master.id())))
+                        !(dragged instanceof DragContent.Node node && node.id().equals(master.id())))
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
                 .limit(MOST_TARGETS)
-                .forEach(master -> menu.getItems().add(item(name(master.id()), cargo, master.id())));
+                .forEach(master -> menu.getItems().add(item(name(master.id()), dragged, master.id())));
         menu.setMnemonicParsing(false);
         return menu;
     }
 
-    private MenuItem item(String text, Cargo cargo, NodeId target) {
-        Optional<String> refusal = drag.refusalOf(cargo, target)
+    private MenuItem item(String text, DragContent dragged, NodeId target) {
+        Optional<String> refusal = drag.refusalOf(dragged, target)
                 .map(reason -> messages.get("refusal." + reason.name().toLowerCase(Locale.ROOT)));
         MenuItem item =
                 new MenuItem(text + refusal.map(reason -> "  –  " + reason).orElse(""));
         item.setMnemonicParsing(false);
         item.setDisable(refusal.isPresent());
-        item.setOnAction(event -> drag.put(cargo, target));
+        item.setOnAction(event -> drag.put(dragged, target));
         return item;
     }
 

@@ -28,7 +28,7 @@ public final class OperationStrip extends VBox {
     private final StripContext context;
     private final OperationsViewModel model;
     private final StripShape shape = new StripShape();
-    private final LeftBar left;
+    private final UnfinishedBar left;
     private final RunningView running;
     private final StagedView staged;
     private final ReadOnlyBooleanWrapper needed = new ReadOnlyBooleanWrapper();
@@ -38,7 +38,7 @@ public final class OperationStrip extends VBox {
     public OperationStrip(StripContext context) {
         this.context = context;
         model = context.model();
-        left = new LeftBar(context);
+        left = new UnfinishedBar(context);
         running = new RunningView(context, shape);
         staged = new StagedView(context, shape);
         setId("operation-strip");

@@ -12,8 +12,8 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -28,7 +28,7 @@ public final class OperationsViewModel {
     private final StagedPlanViewModel staged;
     private final DragViewModel drag;
     private final RunningOperationViewModel running;
-    private final LeftOperationsViewModel left;
+    private final UnfinishedOperationsViewModel left;
     private final ObjectProperty<OperationPace> pace = new SimpleObjectProperty<>(OperationPace.FULL);
     private final ReadOnlyObjectWrapper<Optional<Confirmation>> asking = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty typed = new SimpleStringProperty("");
@@ -41,7 +41,7 @@ public final class OperationsViewModel {
         staged = new StagedPlanViewModel(moment, windowThread);
         drag = new DragViewModel(moment, selection, staged);
         running = new RunningOperationViewModel(moment, staged, windowThread);
-        left = new LeftOperationsViewModel(moment, windowThread, running::refresh);
+        left = new UnfinishedOperationsViewModel(moment, windowThread, running::refresh);
         moment.deployment().subscribe((before, after) -> {
             start++;
             starting.set(false);
@@ -62,7 +62,7 @@ public final class OperationsViewModel {
         return running;
     }
 
-    public LeftOperationsViewModel left() {
+    public UnfinishedOperationsViewModel left() {
         return left;
     }
 
@@ -137,14 +137,14 @@ public final class OperationsViewModel {
     }
 
     /** Goes on with an operation that was left. */
-    public void resume(LeftOperation operation) {
+    public void resume(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
             confirmed(false, () -> left.resume(operation, pace.get()));
         }
     }
 
     /** Takes an operation that was left back. */
-    public void rollBack(LeftOperation operation) {
+    public void rollBack(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
             confirmed(false, () -> left.rollBack(operation, pace.get()));
         }

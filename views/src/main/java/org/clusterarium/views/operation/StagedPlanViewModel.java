@@ -57,7 +57,7 @@ public final class StagedPlanViewModel {
     private final ReadOnlyBooleanWrapper looking = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper();
     private final Deque<Optional<Plan>> history = new ArrayDeque<>();
-    private final List<Wish> wishes = new ArrayList<>();
+    private final List<PlanEdit> wishes = new ArrayList<>();
     private Optional<ClusterSurvey> survey = Optional.empty();
     private boolean outdated;
     private final ReadOnlyBooleanWrapper lookingAtKeys = new ReadOnlyBooleanWrapper();
@@ -71,9 +71,9 @@ public final class StagedPlanViewModel {
             new ReadOnlyObjectWrapper<>(SurveyProgress.Counts.NONE);
 
     /** What shall become of the plan after a fresh look at the cluster. */
-    private interface Wish {
+    private interface PlanEdit {
         /** @throws ImpossiblePlanException why it cannot be planned */
-        Optional<Plan> grant(Optional<Plan> plan, ClusterSurvey seen);
+        Optional<Plan> apply(Optional<Plan> plan, ClusterSurvey seen);
     }
 
     /** A drag while something is staged that more than moves slots. */
@@ -140,7 +140,7 @@ public final class StagedPlanViewModel {
      * others, else in its place, which {@link #undo()} takes back.
      */
     public void stage(Plan plan) {
-        wish((now, seen) -> Optional.of(merged(now, plan, seen.picture())));
+        edit((now, seen) -> Optional.of(merged(now, plan, seen.picture())));
     }
 
     /** As {@link #stage(Plan)}, with the look at the cluster that it was planned from, so that none is taken again. */
@@ -166,7 +166,7 @@ public final class StagedPlanViewModel {
      */
     public void stageWayBack(OperationState operation) {
         outdated = true;
-        wish((now, seen) -> {
+        edit((now, seen) -> {
             Plan back = RecoveryAdvisor.advise(operation, seen.observation().views())
                     .rollBack();
             if (back.isEmpty()) {
@@ -229,7 +229,7 @@ public final class StagedPlanViewModel {
     /** Looks at the cluster again; where what is staged is made of moves, it is planned again for the cluster as it is now. */
     public void lookAgain() {
         outdated = true;
-        wish((now, seen) -> {
+        edit((now, seen) -> {
             Optional<PlanDraft> draft = now.flatMap(PlanDraft::of);
             return draft.isPresent() ? draft.map(wished -> wished.plan(seen.picture())) : now;
         });
@@ -268,7 +268,7 @@ public final class StagedPlanViewModel {
     }
 
     private void change(UnaryOperator<PlanDraft> change) {
-        wish((now, seen) -> {
+        edit((now, seen) -> {
             PlanDraft draft = now.map(plan -> PlanDraft.of(plan).orElseThrow(NotCombinable::new))
                     .orElse(PlanDraft.EMPTY);
             return Optional.of(change.apply(draft).plan(seen.picture()));
@@ -283,19 +283,19 @@ public final class StagedPlanViewModel {
                 : plan;
     }
 
-    private void wish(Wish wish) {
+    private void edit(PlanEdit edit) {
         Optional<Operations> port = operations();
         problem.set(Optional.empty());
         if (port.isEmpty()) {
             problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, "")));
             return;
         }
-        wishes.add(wish);
+        wishes.add(edit);
         if (looking.get()) {
             return;
         }
         if (survey.filter(this::isFresh).isPresent()) {
-            grant();
+            apply();
         } else {
             looking.set(true);
             int asked = ++look;
@@ -320,16 +320,16 @@ public final class StagedPlanViewModel {
         }
         survey = Optional.of(seen);
         outdated = false;
-        grant();
+        apply();
     }
 
-    private void grant() {
+    private void apply() {
         ClusterSurvey seen = survey.orElseThrow();
         Optional<Plan> before = staged.get().map(StagedPlan::plan);
         Optional<Plan> now = before;
-        for (Wish wish : List.copyOf(wishes)) {
+        for (PlanEdit edit : List.copyOf(wishes)) {
             try {
-                now = wish.grant(now, seen).filter(plan -> !plan.isEmpty());
+                now = edit.apply(now, seen).filter(plan -> !plan.isEmpty());
             } catch (ImpossiblePlanException e) {
                 problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, e)));
             } catch (NotCombinable e) {

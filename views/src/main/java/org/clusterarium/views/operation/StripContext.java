@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.NodeGlyph;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.plan.PlanTeller;
+import org.clusterarium.views.plan.PlanStoryBuilder;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -44,8 +44,8 @@ public record StripContext(
         return new OperationWords(messages, teller().names(plan));
     }
 
-    PlanTeller teller() {
-        return new PlanTeller(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
+    PlanStoryBuilder teller() {
+        return new PlanStoryBuilder(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
     }
 
     /** A node that the plan knows, be it a newcomer. */

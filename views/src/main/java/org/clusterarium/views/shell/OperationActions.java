@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.operation.Cargo;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.OperationStrip;
 import org.clusterarium.views.operation.OperationSummary;
 import org.clusterarium.views.operation.OperationsViewModel;
@@ -105,14 +105,15 @@ final class OperationActions {
         SlotSet slots = window.selection().slots().get();
         List<WindowAction> actions = new ArrayList<>();
         if (!slots.isEmpty()) {
-            actions.addAll(targets("moveSlots", slots.size(), new Cargo.Slots(slots)));
+            actions.addAll(targets("moveSlots", slots.size(), new DragContent.Slots(slots)));
         }
         window.selection()
                 .node()
                 .get()
                 .flatMap(window.moment().snapshot().get().topology()::node)
                 .filter(window.moment().snapshot().get().topology()::canFollow)
-                .ifPresent(node -> actions.addAll(targets("follow", names().of(node.id()), new Cargo.Node(node.id()))));
+                .ifPresent(node ->
+                        actions.addAll(targets("follow", names().of(node.id()), new DragContent.Node(node.id()))));
         return actions;
     }
 
@@ -120,11 +121,11 @@ final class OperationActions {
         return NodeNames.of(window.moment().snapshot().get());
     }
 
-    private List<WindowAction> targets(String id, Object what, Cargo cargo) {
+    private List<WindowAction> targets(String id, Object what, DragContent dragged) {
         NodeNames names = names();
         return window.moment().snapshot().get().topology().masters().stream()
                 .filter(master ->
-                        !(cargo instanceof Cargo.Node node && node.id().equals(master.id())))
+                        !(dragged instanceof DragContent.Node node && node.id().equals(master.id())))
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
                 .limit(MOST_TARGETS)
                 .map(master -> new WindowAction(
@@ -132,10 +133,10 @@ final class OperationActions {
                         messages.get("action." + id, what, names.of(master.id())),
                         List.of(),
                         model.drag()
-                                .refusalOf(cargo, master.id())
+                                .refusalOf(dragged, master.id())
                                 .map(reason ->
                                         texts.get("refusal." + reason.name().toLowerCase(Locale.ROOT))),
-                        () -> model.drag().put(cargo, master.id())))
+                        () -> model.drag().put(dragged, master.id())))
                 .toList();
     }
 }

@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.keyspace.KeySpaceView;
-import org.clusterarium.views.operation.Cargo;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
@@ -38,7 +38,7 @@ final class SlotMover {
             return List.of();
         }
         int number = Integer.parseInt(slot);
-        Cargo moved = new Cargo.Slots(SlotSet.ofSlots(List.of(number)));
+        DragContent moved = new DragContent.Slots(SlotSet.ofSlots(List.of(number)));
         return emptiest(now, number)
                 .map(target -> {
                     Button plan =

@@ -9,7 +9,7 @@ import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.moment.SelectionViewModel;
-import org.clusterarium.views.operation.Cargo;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
 
 /**
@@ -60,7 +60,7 @@ final class SlotSelectionGesture {
     private void carry(Node canvas) {
         if (carries && drag.isPresent()) {
             canvas.startFullDrag();
-            drag.get().begin(new Cargo.Slots(viewModel.selection().slots().get()));
+            drag.get().begin(new DragContent.Slots(viewModel.selection().slots().get()));
         }
     }
 

@@ -228,7 +228,7 @@ final class TimelineCanvas {
 
     /** They are all that moves while nothing happens. */
     private void drawTicks(long beginMicros, Optional<TraceEvent> fault, int colours) {
-        record Look(String label, boolean isOrigin, long height, int colours) {}
+        record Appearance(String label, boolean isOrigin, long height, int colours) {}
         double zoom = brush.zoom();
         double top = TOP * zoom * 0.6;
         double bottom = TOP * zoom + pitch(lanes.size()) * lanes.size();
@@ -249,7 +249,7 @@ final class TimelineCanvas {
                     middle,
                     hasRoom ? reach : 1,
                     middle - top,
-                    new Look(hasRoom ? label : "", isOrigin, middle, colours),
+                    new Appearance(hasRoom ? label : "", isOrigin, middle, colours),
                     graphics -> drawTick(graphics, hasRoom ? label : "", isOrigin, top - middle, bottom - middle));
         }
         ticks.end();

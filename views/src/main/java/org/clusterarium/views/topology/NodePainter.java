@@ -145,7 +145,7 @@ final class NodePainter {
 
     /** A line of text below a node, on a patch of the ground so that links and messages pass beneath it. */
     void showCaption(Sprites captions, NodeShape shape, long nowMicros, int colours) {
-        record Look(String text, Token ground, int colours) {}
+        record Appearance(String text, Token ground, int colours) {}
         double zoom = brush.zoom();
         boolean down = words.isDown(shape);
         String[] wordings = down ? new String[] {words.lastSeen(shape, nowMicros), ""} : words.captions(shape);
@@ -159,7 +159,7 @@ final class NodePainter {
                 shape.captionY(zoom),
                 width / 2,
                 height / 2,
-                new Look(text, ground, colours),
+                new Appearance(text, ground, colours),
                 graphics -> {
                     graphics.setFill(brush.palette().color(ground, 0.85));
                     graphics.fillRoundRect(-width / 2, -height / 2, width, height, 6, 6);

@@ -22,7 +22,7 @@ final class ParticlePainter {
     private final Sprites sprites;
     private final Sprites written;
 
-    private record Look(MessageKind kind, boolean inferred, double death, int colours, String words) {}
+    private record Appearance(MessageKind kind, boolean inferred, double death, int colours, String words) {}
 
     /** @param written for messages with words, which nothing may cover */
     ParticlePainter(Brush brush, Sprites sprites, Sprites written) {
@@ -57,7 +57,7 @@ final class ParticlePainter {
                                 lane.yAt(particle.progress()),
                                 reach,
                                 text.isEmpty() ? reach : REACH * brush.zoom(),
-                                new Look(particle.kind(), particle.inferred(), particle.death(), colours, text),
+                                new Appearance(particle.kind(), particle.inferred(), particle.death(), colours, text),
                                 graphics -> {
                                     if (text.isEmpty() || particle.death() > 0) {
                                         draw(graphics, particle, 0, 0);

@@ -27,7 +27,7 @@ import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.operation.Cargo;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -127,7 +127,7 @@ public final class TopologyView extends StackPane implements FrameView {
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> pressed = nodeAt(event));
         canvas.setOnDragDetected(event -> pressed.ifPresent(node -> {
             canvas.startFullDrag();
-            drag.begin(new Cargo.Node(node));
+            drag.begin(new DragContent.Node(node));
             event.consume();
         }));
         canvas.addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {

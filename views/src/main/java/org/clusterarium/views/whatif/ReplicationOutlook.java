@@ -19,7 +19,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
 /** What would happen to masters outside a cluster, which only Sentinels replace. */
-final class ReplicationOutlook implements Prophet {
+final class ReplicationOutlook implements OutageForecaster {
     private final DeploymentSnapshot seen;
     private final Messages texts;
     private final OutlookWords words;

@@ -225,7 +225,7 @@ public final class WhatIfViewModel {
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
         dying.addAll(nodes);
-        Prophet prophet = hasSlots.get()
+        OutageForecaster prophet = hasSlots.get()
                 ? new ClusterOutlook(seen, fullCoverage.get(), writer)
                 : new ReplicationOutlook(seen, writer.texts());
         List<HostChoice> made = new ArrayList<>();
@@ -266,7 +266,7 @@ public final class WhatIfViewModel {
     }
 
     /** What would happen to the slots of a cluster. */
-    static final class ClusterOutlook implements Prophet {
+    static final class ClusterOutlook implements OutageForecaster {
         private final DeploymentSnapshot seen;
         private final boolean requiresFullCoverage;
         private final OutlookWriter writer;

@@ -194,16 +194,17 @@ public final class WizardView extends StackPane {
     }
 
     private void showLook() {
-        WizardViewModel.Look look = viewModel.looking().get();
+        WizardViewModel.SurveyState look = viewModel.looking().get();
         patience.stop();
         Parts.show(loading, false);
-        Parts.show(failed, look == WizardViewModel.Look.FAILED);
+        Parts.show(failed, look == WizardViewModel.SurveyState.FAILED);
         boolean first = form.isEmpty();
-        content.setVisible(look != WizardViewModel.Look.FAILED && !(first && look == WizardViewModel.Look.LOADING));
-        disableContent(look == WizardViewModel.Look.LOADING);
-        if (look == WizardViewModel.Look.LOADING) {
+        content.setVisible(
+                look != WizardViewModel.SurveyState.FAILED && !(first && look == WizardViewModel.SurveyState.LOADING));
+        disableContent(look == WizardViewModel.SurveyState.LOADING);
+        if (look == WizardViewModel.SurveyState.LOADING) {
             patience.playFromStart();
-        } else if (look == WizardViewModel.Look.READY && first) {
+        } else if (look == WizardViewModel.SurveyState.READY && first) {
             showPage();
         }
         enable();
@@ -229,7 +230,7 @@ public final class WizardView extends StackPane {
             boolean last = page == request.pages() - 1;
             next.setText(texts.get(last ? "button.stage" : "button.next"));
             Parts.show(back, request.pages() > 1);
-            if (viewModel.looking().get() == WizardViewModel.Look.READY) {
+            if (viewModel.looking().get() == WizardViewModel.SurveyState.READY) {
                 FormPane made = forms.apply(request, page);
                 form = Optional.of(made);
                 formPlace.getChildren().setAll(made);
@@ -263,7 +264,7 @@ public final class WizardView extends StackPane {
                 .filter(request -> viewModel.page().get() < request.pages() - 1)
                 .isEmpty();
         boolean made = viewModel.told().get().draft() instanceof WizardDraft.Made;
-        boolean ready = viewModel.looking().get() == WizardViewModel.Look.READY;
+        boolean ready = viewModel.looking().get() == WizardViewModel.SurveyState.READY;
         next.setDisable(viewModel.busy().get() || !ready || last && !made);
         back.setDisable(viewModel.page().get() == 0);
     }

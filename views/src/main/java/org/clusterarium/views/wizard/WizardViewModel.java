@@ -32,7 +32,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.AwaitedLook;
 import org.clusterarium.views.plan.PlanStory;
-import org.clusterarium.views.plan.PlanTeller;
+import org.clusterarium.views.plan.PlanStoryBuilder;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
@@ -43,7 +43,7 @@ import org.clusterarium.views.words.PlanWords;
  */
 public final class WizardViewModel {
     /** How far the look at the cluster is. */
-    public enum Look {
+    public enum SurveyState {
         LOADING,
         READY,
         FAILED
@@ -61,7 +61,7 @@ public final class WizardViewModel {
     private final Map<String, String> memory = new TreeMap<>();
     private final ReadOnlyObjectWrapper<Optional<WizardRequest>> request =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Look> look = new ReadOnlyObjectWrapper<>(Look.LOADING);
+    private final ReadOnlyObjectWrapper<SurveyState> look = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
     private final ReadOnlyObjectWrapper<String> failure = new ReadOnlyObjectWrapper<>("");
     private final ReadOnlyObjectWrapper<Told> told;
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
@@ -134,7 +134,7 @@ public final class WizardViewModel {
         int number = ++looks;
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
-        look.set(Look.LOADING);
+        look.set(SurveyState.LOADING);
         awaited.ifPresent(AwaitedLook::cancel);
         AwaitedLook following = new AwaitedLook(windowThread, counts::set);
         awaited = Optional.of(following);
@@ -147,14 +147,14 @@ public final class WizardViewModel {
                             show(current, survey, operations);
                         } else {
                             failure.set(reason(trouble));
-                            look.set(Look.FAILED);
+                            look.set(SurveyState.FAILED);
                         }
                     }
                 }));
     }
 
     private void show(WizardRequest current, ClusterSurvey survey, Operations operations) {
-        look.set(Look.READY);
+        look.set(SurveyState.READY);
         current.looked(new WizardSubject(survey, NodeNames.of(moment.snapshot().get()), moment.shards(), operations));
     }
 
@@ -164,7 +164,7 @@ public final class WizardViewModel {
             return;
         }
         if (!taken.containsAll(current.measures())) {
-            if (look.get() == Look.READY) {
+            if (look.get() == SurveyState.READY) {
                 look();
             }
             return;
@@ -176,7 +176,7 @@ public final class WizardViewModel {
         Supplier<WizardDraft> drafting = current.drafting(subject);
         String blamed = current.blamed();
         MoveRates rates = moment.moveRates();
-        PlanTeller teller = new PlanTeller(subject.names(), subject.shards(), language);
+        PlanStoryBuilder teller = new PlanStoryBuilder(subject.names(), subject.shards(), language);
         CompletableFuture.supplyAsync(() -> tell(drafting, blamed, subject, rates, teller), planning)
                 .whenComplete((result, trouble) -> windowThread.execute(() -> {
                     if (number == drafts) {
@@ -198,7 +198,11 @@ public final class WizardViewModel {
     }
 
     private Told tell(
-            Supplier<WizardDraft> drafting, String blamed, WizardSubject subject, MoveRates rates, PlanTeller teller) {
+            Supplier<WizardDraft> drafting,
+            String blamed,
+            WizardSubject subject,
+            MoveRates rates,
+            PlanStoryBuilder teller) {
         try {
             WizardDraft draft = drafting.get();
             if (draft instanceof WizardDraft.Made(Plan plan)) {
@@ -241,7 +245,7 @@ public final class WizardViewModel {
     /** To the next page, once the present one is found to be right; on the last one stages the plan. */
     public void next() {
         WizardRequest current = request.get().orElse(null);
-        if (current == null || busy.get() || look.get() != Look.READY) {
+        if (current == null || busy.get() || look.get() != SurveyState.READY) {
             return;
         }
         if (page.get() == current.pages() - 1) {
@@ -298,7 +302,7 @@ public final class WizardViewModel {
         return request.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<Look> looking() {
+    public ReadOnlyObjectProperty<SurveyState> looking() {
         return look.getReadOnlyProperty();
     }
 

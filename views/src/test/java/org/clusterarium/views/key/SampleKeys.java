@@ -11,17 +11,17 @@ import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Hashes of one field, which are changed at once. */
-final class SampleKeys implements KeyDesk {
+final class SampleKeys implements KeyService {
     private static final NodeAddress NODE = new NodeAddress("10.0.0.7", 6379, 0);
     private static final String FIELD = "field";
 

@@ -12,8 +12,8 @@ import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations.Outlook;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.views.migration.RunningMigrationViewModel.Action;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
-import org.clusterarium.views.migration.RunningMigrationViewModel.Wish;
 import org.junit.jupiter.api.Test;
 
 class RunningMigrationViewModelTest {
@@ -105,14 +105,14 @@ class RunningMigrationViewModelTest {
         plan(preview("old", "new"));
         model.switchOver();
         model.stop();
-        assertThat(model.wish()).isEqualTo(Wish.STOP);
+        assertThat(model.wish()).isEqualTo(Action.STOP);
 
         port.phase = Phase.STOPPED;
         port.switched.completeExceptionally(new CancellationException());
         port.ended.complete(null);
         assertThat(port.calls).endsWith("stop");
         assertThat(model.hasEnded()).isTrue();
-        assertThat(model.wish()).isEqualTo(Wish.NONE);
+        assertThat(model.wish()).isEqualTo(Action.NONE);
         assertThat(awaited.problem().get()).isEmpty();
     }
 }

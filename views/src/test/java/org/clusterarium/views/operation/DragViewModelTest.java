@@ -37,7 +37,7 @@ class DragViewModelTest {
     @Test
     void slotsAreStagedWhereTheyAreDroppedAndNoLongerSelected() {
         selection.slots().set(SOME);
-        drag.begin(new Cargo.Slots(SOME));
+        drag.begin(new DragContent.Slots(SOME));
         drag.over(Optional.of(HOST01_6381));
         assertThat(refusal()).contains(Refusal.THERE_ALREADY);
         drag.over(Optional.of(HOST01_6382));
@@ -54,15 +54,15 @@ class DragViewModelTest {
 
     @Test
     void slotsThatAreStagedCanBeDraggedBackToTheirOwner() {
-        drag.put(new Cargo.Slots(SOME), HOST02_6381);
-        drag.put(new Cargo.Slots(SOME), HOST01_6381);
+        drag.put(new DragContent.Slots(SOME), HOST02_6381);
+        drag.put(new DragContent.Slots(SOME), HOST01_6381);
 
         assertThat(staged.staged().get()).isEmpty();
     }
 
     @Test
     void aReplicaFollowsTheMasterItIsDroppedOnButAMasterWithSlotsDoesNot() {
-        drag.begin(new Cargo.Node(HOST03_6382));
+        drag.begin(new DragContent.Node(HOST03_6382));
         drag.over(Optional.of(HOST01_6381));
         assertThat(refusal()).contains(Refusal.FOLLOWS_ALREADY);
         drag.over(Optional.of(HOST03_6382));
@@ -71,14 +71,15 @@ class DragViewModelTest {
         drag.drop();
         assertThat(staged.staged().get()).isPresent();
 
-        assertThat(drag.refusalOf(new Cargo.Node(HOST02_6381), HOST01_6381)).contains(Refusal.OWNS_SLOTS);
+        assertThat(drag.refusalOf(new DragContent.Node(HOST02_6381), HOST01_6381))
+                .contains(Refusal.OWNS_SLOTS);
     }
 
     @Test
     void whatIsLetGoOverNothingOrCalledOffChangesNothing() {
-        drag.begin(new Cargo.Slots(SOME));
+        drag.begin(new DragContent.Slots(SOME));
         drag.drop();
-        drag.begin(new Cargo.Slots(SOME));
+        drag.begin(new DragContent.Slots(SOME));
         drag.over(Optional.of(HOST02_6381));
         drag.cancel();
         drag.drop();
@@ -90,11 +91,11 @@ class DragViewModelTest {
     @Test
     void inThePastAndWithoutAPortNothingCanBeDropped() {
         moment.seek(SampleDeployment.KILL);
-        drag.begin(new Cargo.Slots(SOME));
+        drag.begin(new DragContent.Slots(SOME));
         drag.over(Optional.of(HOST02_6381));
         assertThat(refusal()).contains(Refusal.NOT_LIVE);
 
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
-        assertThat(drag.refusalOf(new Cargo.Slots(SOME), HOST02_6381)).contains(Refusal.NO_OPERATIONS);
+        assertThat(drag.refusalOf(new DragContent.Slots(SOME), HOST02_6381)).contains(Refusal.NO_OPERATIONS);
     }
 }

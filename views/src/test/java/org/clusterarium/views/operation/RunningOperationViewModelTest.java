@@ -178,7 +178,7 @@ class RunningOperationViewModelTest {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
 
         assertThat(running.shown().get()).isEmpty();
-        assertThat(operations.drag().refusalOf(new Cargo.Slots(SLOTS), HOST03_6381))
+        assertThat(operations.drag().refusalOf(new DragContent.Slots(SLOTS), HOST03_6381))
                 .isPresent();
     }
 

@@ -3,11 +3,11 @@ package org.clusterarium.views.operation;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
 import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.topology.SlotRange;
@@ -19,7 +19,7 @@ import org.clusterarium.views.SampleOperations;
 final class SampleLeft {
     private SampleLeft() {}
 
-    static LeftOperation halfMoved() {
+    static UnfinishedOperation halfMoved() {
         ClusterSurvey survey = SampleOperations.survey(
                 new SampleDeployment(SampleDeployment.START).timeline().snapshotAt(SampleDeployment.START));
         Plan plan = PlanDraft.EMPTY
@@ -31,7 +31,7 @@ final class SampleLeft {
                 .after(new OperationEvent.Done(0))
                 .after(new OperationEvent.Begun(1))
                 .after(new OperationEvent.Interrupted());
-        return new LeftOperation(
+        return new UnfinishedOperation(
                 state,
                 SampleDeployment.START / 1_000,
                 RecoveryAdvisor.advise(state, survey.observation().views()));

@@ -38,7 +38,7 @@ class WizardViewModelTest {
         assertThat(bench.frame().failure().get()).isEqualTo("host02 does not answer");
         bench.operations().agreeing();
         bench.frame().look();
-        assertThat(bench.frame().looking().get()).isEqualTo(WizardViewModel.Look.READY);
+        assertThat(bench.frame().looking().get()).isEqualTo(WizardViewModel.SurveyState.READY);
     }
 
     @Test

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.app.storage.AtomicFile;
-import org.clusterarium.app.storage.JournalLock;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.operation.JournalCodec;
 import org.clusterarium.model.operation.JournalEntry;
 import org.clusterarium.model.operation.Operation;
@@ -31,12 +31,12 @@ public final class JournalFile implements AutoCloseable {
     private static final String SUFFIX = ".journal";
 
     private final Path path;
-    private final JournalLock lock;
+    private final ProcessLock lock;
     private final FileChannel channel;
     /** Events that could not be written. */
     private final StringBuilder owed = new StringBuilder();
 
-    private JournalFile(Path path, JournalLock lock, FileChannel channel) {
+    private JournalFile(Path path, ProcessLock lock, FileChannel channel) {
         this.path = path;
         this.lock = lock;
         this.channel = channel;
@@ -56,9 +56,9 @@ public final class JournalFile implements AutoCloseable {
         StringBuilder header = new StringBuilder();
         JournalCodec.writeHeader(operation, header);
         byte[] bytes = header.toString().getBytes(StandardCharsets.UTF_8);
-        JournalLock lock = null;
+        ProcessLock lock = null;
         try {
-            lock = JournalLock.take(path);
+            lock = ProcessLock.take(path);
             // whole or not at all: a process that is killed here leaves no unreadable journal
             AtomicFile.write(path, bytes);
             forceFolder(folder);
@@ -77,7 +77,7 @@ public final class JournalFile implements AutoCloseable {
      * @throws IOException if it cannot be written, or another process is at it
      */
     public static JournalFile reopen(Path path) throws IOException {
-        JournalLock lock = JournalLock.take(path);
+        ProcessLock lock = ProcessLock.take(path);
         try {
             byte[] content = Files.readAllBytes(path);
             int end = content.length;
@@ -122,7 +122,7 @@ public final class JournalFile implements AutoCloseable {
         try {
             Path ended = OwnerOnly.folder(path.resolveSibling("ended"));
             Files.move(path, ended.resolve(path.getFileName()));
-            JournalLock.forget(path);
+            ProcessLock.forget(path);
         } catch (IOException stays) {
             // it will be read again, which costs a millisecond
         }
@@ -142,7 +142,7 @@ public final class JournalFile implements AutoCloseable {
     /** Who is carrying the operation out, as a person would find that process; empty if there is none. */
     public static Optional<String> holder(Path path) {
         try {
-            return JournalLock.holder(path);
+            return ProcessLock.holder(path);
         } catch (IOException noJournal) {
             return Optional.empty();
         }

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.clusterarium.app.storage.JournalLock;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationState;
@@ -81,7 +81,7 @@ public final class OperationJournals {
      */
     public JournalFile begin(Operation operation) throws IOException {
         OwnerOnly.folder(folder);
-        try (JournalLock ignored = JournalLock.await(folder.resolve("begin"))) {
+        try (ProcessLock ignored = ProcessLock.await(folder.resolve("begin"))) {
             requireNothingLeft(
                     operation.plan().madeFor().nodes()::contains,
                     operation.plan().kind());

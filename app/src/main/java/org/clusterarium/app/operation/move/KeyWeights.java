@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -37,9 +37,9 @@ public final class KeyWeights {
 
     private final ClusterGateway gateway;
     private final int databases;
-    private final LookPace pace;
+    private final ScanPace pace;
 
-    public KeyWeights(ClusterGateway gateway, int databases, LookPace pace) {
+    public KeyWeights(ClusterGateway gateway, int databases, ScanPace pace) {
         this.gateway = gateway;
         this.databases = databases;
         this.pace = pace;
@@ -155,7 +155,7 @@ public final class KeyWeights {
 
         private CompletionStage<Search> then(
                 CompletionStage<Search> before, int database, List<SlotPlace> places, List<NodeCommand> lists) {
-            return before.thenCompose(same -> InDatabase.send(gateway, node, database, lists))
+            return before.thenCompose(same -> DatabaseCommands.send(gateway, node, database, lists))
                     .thenCompose(replies -> {
                         List<Heavy> unweighed = new ArrayList<>();
                         for (int i = 0; i < replies.size(); i++) {
@@ -172,7 +172,7 @@ public final class KeyWeights {
             }
             List<Heavy> part = keys.subList(0, Math.min(keys.size(), SlotKeys.PIPELINE));
             long began = System.nanoTime();
-            return InDatabase.send(
+            return DatabaseCommands.send(
                             gateway,
                             node,
                             database,
@@ -202,7 +202,7 @@ public final class KeyWeights {
 
         /** Strings travel much faster than what both ends have to take apart. */
         private CompletionStage<Void> typed(int database, List<Heavy> found) {
-            return InDatabase.send(
+            return DatabaseCommands.send(
                             gateway,
                             node,
                             database,

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.move;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.SlotWords;
+import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -35,7 +35,7 @@ final class LostOwners {
             if (!owner.id().equals(target.id())) {
                 unknown.stream()
                         .mapToObj(slot ->
-                                SlotWords.setSlot(slot, "NODE", owner.id().value()))
+                                SlotCommands.setSlot(slot, "NODE", owner.id().value()))
                         .forEach(commands::add);
             }
         }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -18,7 +18,7 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Sends actions of slot moves as commands, and tells what the replies mean. */
-record NodeMessenger(ClusterGateway gateway, MoveWays ways) {
+record NodeMessenger(ClusterGateway gateway, NodeRoutes routes) {
     /**
      * Sends actions together.
      *
@@ -38,8 +38,8 @@ record NodeMessenger(ClusterGateway gateway, MoveWays ways) {
     CompletionStage<List<MoveAnswer>> relay(List<MoveAction.RelayKeys> actions) {
         MoveAction.RelayKeys first = actions.get(0);
         SlotRelay relay = new SlotRelay(
-                ways.addressOf(first.node()),
-                ways.addressOf(first.target()),
+                routes.addressOf(first.node()),
+                routes.addressOf(first.target()),
                 first.target(),
                 actions.stream()
                         .map(action -> new SlotRelay.Load(action.slot(), action.keys()))
@@ -67,7 +67,7 @@ record NodeMessenger(ClusterGateway gateway, MoveWays ways) {
             sequences.add(sequence);
             groups.add(sequence.commands());
         }
-        return way.apply(ways.addressOf(actions.get(0).node()), groups)
+        return way.apply(routes.addressOf(actions.get(0).node()), groups)
                 .thenApply(replies -> answers(actions, sequences, replies))
                 .exceptionally(refused -> refused(actions, refused));
     }
@@ -76,8 +76,8 @@ record NodeMessenger(ClusterGateway gateway, MoveWays ways) {
         if (!(action instanceof MoveAction.MigrateKeys migrate)) {
             return MoveCommands.sequence(action, NodeAddress.of("", 0), List.of());
         }
-        NodeAddress target = ways.takesKeysAt(migrate.target(), ways.addressOf(migrate.node()));
-        return MoveCommands.sequence(action, target, ways.authentication(target));
+        NodeAddress target = routes.takesKeysAt(migrate.target(), routes.addressOf(migrate.node()));
+        return MoveCommands.sequence(action, target, routes.authentication(target));
     }
 
     private static List<MoveAnswer> answers(
@@ -105,7 +105,7 @@ record NodeMessenger(ClusterGateway gateway, MoveWays ways) {
         return MoveAnswer.of(
                 action,
                 tells < sequence.telling()
-                        ? InDatabase.unchosen(sequence.commands().get(sequence.telling()), told)
+                        ? DatabaseCommands.unchosen(sequence.commands().get(sequence.telling()), told)
                         : told);
     }
 }

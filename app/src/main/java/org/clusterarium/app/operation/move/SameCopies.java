@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -58,7 +58,7 @@ public final class SameCopies {
             return CompletableFuture.completedStage(true);
         }
         SlotPlace place = places.next();
-        return InDatabase.send(gateway, source, place.database(), List.of(place.list(MOST_KEYS + 1)))
+        return DatabaseCommands.send(gateway, source, place.database(), List.of(place.list(MOST_KEYS + 1)))
                 .thenCompose(replies -> replies.get(0) instanceof NodeReply.Sequence keys
                                 && keys.items().size() <= MOST_KEYS
                         ? same(place.database(), keys.texts(), 0)
@@ -89,7 +89,7 @@ public final class SameCopies {
 
     private CompletionStage<Boolean> compare(int database, List<byte[]> keys) {
         List<NodeCommand> dumps = keys.stream().map(key -> command("DUMP", key)).toList();
-        return InDatabase.send(gateway, source, database, dumps)
+        return DatabaseCommands.send(gateway, source, database, dumps)
                 .thenCombine(askTarget(database, "DUMP", keys), (ours, theirs) -> {
                     boolean same = true;
                     for (int i = 0; i < keys.size(); i++) {
@@ -106,7 +106,7 @@ public final class SameCopies {
             commands.add(NodeStep.ASKING);
             commands.add(command(name, key));
         }
-        return InDatabase.send(gateway, target, database, commands);
+        return DatabaseCommands.send(gateway, target, database, commands);
     }
 
     private static NodeCommand command(String name, byte[] key) {

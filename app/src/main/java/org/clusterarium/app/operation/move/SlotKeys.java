@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -40,7 +40,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
     /** A key that the node holds of a slot; empty if it tells of none. Never fails. */
     CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
         List<CompletableFuture<List<NodeReply>>> asked = IntStream.range(0, databases)
-                .mapToObj(database -> InDatabase.send(
+                .mapToObj(database -> DatabaseCommands.send(
                                 gateway, node, database, List.of(new SlotPlace(slot, database).list(1)))
                         .exceptionally(refused -> List.of())
                         .toCompletableFuture())
@@ -66,7 +66,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
         List<NodeCommand> questions = part.stream()
                 .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
                 .toList();
-        return InDatabase.send(gateway, node, database, questions)
+        return DatabaseCommands.send(gateway, node, database, questions)
                 .exceptionally(refused -> List.of())
                 .thenCompose(replies -> {
                     for (int i = 0; i < replies.size(); i++) {

@@ -13,11 +13,11 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.move.KeyWeights;
-import org.clusterarium.app.operation.move.LookPace;
+import org.clusterarium.app.operation.move.ScanPace;
 import org.clusterarium.model.operation.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -51,27 +51,28 @@ public final class MoveRisks {
     /** The same where there are several databases. */
     private static final long WAITING_MILLIS_OF_MORE_DATABASES = 5;
 
-    private final OperationMeans means;
+    private final OperationContext context;
     private final Plan plan;
-    private final ServerSkills skills;
-    private final MoveWays ways;
+    private final ServerCapabilities capabilities;
+    private final NodeRoutes routes;
     private final List<Risk> risks = new ArrayList<>();
 
-    private MoveRisks(OperationMeans means, Plan plan, ClusterTopology now, ServerSkills skills) {
-        this.means = means;
+    private MoveRisks(OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
+        this.context = context;
         this.plan = plan;
-        this.skills = skills;
-        this.ways = new MoveWays(now, plan.nodes(), means.secrets());
+        this.capabilities = capabilities;
+        this.routes = new NodeRoutes(now, plan.nodes(), context.secrets());
     }
 
     /**
-     * @param means may be of a connection that only observes
+     * @param context may be of a connection that only observes
      * @param now the cluster as its nodes describe themselves
      * @param progress counts keys; ends the look with a {@link CancellationException} when its result is not wanted any more
      * @throws IllegalStateException if a server could not take what it would get
      */
-    public static MoveContents of(OperationMeans means, Plan plan, ClusterTopology now, SurveyProgress progress) {
-        return new MoveRisks(means, plan, now, ServerSkills.ask(means, plan, plan.steps(), now)).find(now, progress);
+    public static MoveContents of(OperationContext context, Plan plan, ClusterTopology now, SurveyProgress progress) {
+        return new MoveRisks(context, plan, now, ServerCapabilities.ask(context, plan, plan.steps(), now))
+                .find(now, progress);
     }
 
     /**
@@ -79,11 +80,12 @@ public final class MoveRisks {
      *
      * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
      */
-    public static void requireNoStall(OperationMeans means, Plan plan, ClusterTopology now, ServerSkills skills) {
-        MoveRisks look = new MoveRisks(means, plan, now, skills);
-        LookPace pace = LookPace.of(Long.MAX_VALUE, SurveyProgress.NONE, 0);
-        look.weigh(look.slots(move -> look.isByUs(move) && skills.mayStall(move.source())), Long.MAX_VALUE, pace)
-                .forEach((source, found) -> found.stalling(skills.nodeTimeoutMillis(source))
+    public static void requireNoStall(
+            OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
+        MoveRisks look = new MoveRisks(context, plan, now, capabilities);
+        ScanPace pace = ScanPace.of(Long.MAX_VALUE, SurveyProgress.NONE, 0);
+        look.weigh(look.slots(move -> look.isByUs(move) && capabilities.mayStall(move.source())), Long.MAX_VALUE, pace)
+                .forEach((source, found) -> found.stalling(capabilities.nodeTimeoutMillis(source))
                         .ifPresent(key -> {
                             throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(source));
                         }));
@@ -94,17 +96,18 @@ public final class MoveRisks {
      *
      * @throws IllegalStateException naming a target that has no room for what the slots hold
      */
-    public static void requireRoom(OperationMeans means, Plan plan, ClusterTopology now, ServerSkills skills) {
-        MoveRisks look = new MoveRisks(means, plan, now, skills);
-        Set<NodeId> narrow = skills.targetsThatMayFill(plan);
+    public static void requireRoom(
+            OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
+        MoveRisks look = new MoveRisks(context, plan, now, capabilities);
+        Set<NodeId> narrow = capabilities.targetsThatMayFill(plan);
         Map<NodeId, SlotSet> slots = look.slots(move -> narrow.contains(move.target()));
-        LookPace pace = LookPace.of(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
+        ScanPace pace = ScanPace.of(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
         Map<NodeId, KeyWeights.Found> found = new TreeMap<>();
         slots.forEach(
                 (source, moved) -> found.putAll(look.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
         SlotLoad bytes = load(found.values(), KeyWeights.Found::bytes);
         for (NodeId target : narrow) {
-            skills.requireRoom(
+            capabilities.requireRoom(
                     target,
                     plan.moves().stream()
                             .filter(move -> move.target().equals(target))
@@ -114,36 +117,36 @@ public final class MoveRisks {
     }
 
     /** Whether a pace holds, which takes no look at the keys. */
-    public static Optional<Risk> ofPace(OperationMeans means, Plan plan, ClusterTopology now) {
-        return byServers(plan, ServerSkills.ask(means, plan, plan.steps(), now));
+    public static Optional<Risk> ofPace(OperationContext context, Plan plan, ClusterTopology now) {
+        return byServers(plan, ServerCapabilities.ask(context, plan, plan.steps(), now));
     }
 
-    private static Optional<Risk> byServers(Plan plan, ServerSkills skills) {
+    private static Optional<Risk> byServers(Plan plan, ServerCapabilities capabilities) {
         SlotSet slots = plan.moves().stream()
-                .filter(move -> skills.driver(move).isAtomic())
+                .filter(move -> capabilities.driver(move).isAtomic())
                 .map(SlotMove::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         return slots.isEmpty() ? Optional.empty() : Optional.of(new Risk.ByServers(slots));
     }
 
     private MoveContents find(ClusterTopology now, SurveyProgress progress) {
-        byServers(plan, skills).ifPresent(risks::add);
+        byServers(plan, capabilities).ifPresent(risks::add);
         plan.moves().stream()
-                .filter(move -> !skills.replacedFunctions(move).isEmpty())
+                .filter(move -> !capabilities.replacedFunctions(move).isEmpty())
                 .map(move -> new Risk.FunctionsDiffer(
-                        move.source(), move.target(), String.join(", ", skills.replacedFunctions(move))))
+                        move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
                 .distinct()
                 .forEach(risks::add);
         waiting(now).ifPresent(risks::add);
-        RelayRights.missing(means, plan, now, skills).ifPresent(grant -> risks.add(new Risk.SlowerWay(grant)));
-        Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && skills.hasRoomForBigKeys(move.source()));
+        RelayRights.missing(context, plan, now, capabilities).ifPresent(grant -> risks.add(new Risk.SlowerWay(grant)));
+        Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
-        LookPace pace = LookPace.of(KEYS_PER_SECOND, progress, all.size());
+        ScanPace pace = ScanPace.of(KEYS_PER_SECOND, progress, all.size());
         Map<NodeId, CompletableFuture<KeyWeights.Found>> asked = new TreeMap<>();
         all.forEach((source, slots) -> {
             long most = !byUs.containsKey(source)
                     ? KEYS_PER_SLOT * slots.size()
-                    : skills.mayStall(source) ? MOST_KEYS : SOME_KEYS;
+                    : capabilities.mayStall(source) ? MOST_KEYS : SOME_KEYS;
             asked.put(source, weigh(source, slots, most, pace));
         });
         Map<NodeId, KeyWeights.Found> found = joined(asked);
@@ -186,19 +189,19 @@ public final class MoveRisks {
         Map<NodeId, SlotSet> busy = new TreeMap<>();
         SlotSet all = SlotSet.EMPTY;
         for (SlotMove move : plan.moves()) {
-            if (skills.waitsForReplicas(move, now)) {
+            if (capabilities.waitsForReplicas(move, now)) {
                 all = all.plus(move.slots());
                 busy.merge(move.source(), move.slots(), SlotSet::plus);
                 busy.merge(move.target(), move.slots(), SlotSet::plus);
             }
         }
-        long each = skills.databases() > 1 ? WAITING_MILLIS_OF_MORE_DATABASES : WAITING_MILLIS;
+        long each = capabilities.databases() > 1 ? WAITING_MILLIS_OF_MORE_DATABASES : WAITING_MILLIS;
         int most = busy.values().stream().mapToInt(SlotSet::size).max().orElse(0);
         return most == 0 ? Optional.empty() : Optional.of(new Risk.WaitsForReplicas(all, most * each));
     }
 
     private boolean isByUs(SlotMove move) {
-        return !skills.driver(move).isAtomic();
+        return !capabilities.driver(move).isAtomic();
     }
 
     /** Slots of some moves by their sources. */
@@ -208,15 +211,15 @@ public final class MoveRisks {
         return slots;
     }
 
-    private Map<NodeId, KeyWeights.Found> weigh(Map<NodeId, SlotSet> bySource, long mostKeys, LookPace pace) {
+    private Map<NodeId, KeyWeights.Found> weigh(Map<NodeId, SlotSet> bySource, long mostKeys, ScanPace pace) {
         Map<NodeId, CompletableFuture<KeyWeights.Found>> asked = new TreeMap<>();
         bySource.forEach((source, slots) -> asked.put(source, weigh(source, slots, mostKeys, pace)));
         return joined(asked);
     }
 
-    private CompletableFuture<KeyWeights.Found> weigh(NodeId source, SlotSet slots, long mostKeys, LookPace pace) {
-        return new KeyWeights(means.gateway(), skills.databases(), pace)
-                .at(ways.addressOf(source), slots, mostKeys)
+    private CompletableFuture<KeyWeights.Found> weigh(NodeId source, SlotSet slots, long mostKeys, ScanPace pace) {
+        return new KeyWeights(context.gateway(), capabilities.databases(), pace)
+                .at(routes.addressOf(source), slots, mostKeys)
                 .toCompletableFuture();
     }
 
@@ -227,7 +230,7 @@ public final class MoveRisks {
     }
 
     private void name(NodeId source, SlotSet byUs, List<KeyWeights.Heavy> heavy) {
-        long patience = skills.nodeTimeoutMillis(source);
+        long patience = capabilities.nodeTimeoutMillis(source);
         heavy.stream()
                 .filter(one -> byUs.contains(one.place().slot()))
                 .sorted(Comparator.comparingLong(KeyWeights.Heavy::bytes).reversed())

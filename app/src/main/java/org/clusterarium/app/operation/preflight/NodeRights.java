@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.AclGrant;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -110,7 +110,7 @@ final class NodeRights {
         rights.forEach(asked::add);
         List<NodeCommand> questions =
                 asked.stream().map(right -> RightTrial.question(user, right)).toList();
-        return InDatabase.send(gateway, node, database, questions).thenCompose(replies -> {
+        return DatabaseCommands.send(gateway, node, database, questions).thenCompose(replies -> {
             List<String> unanswered = new ArrayList<>();
             for (int i = 0; i < asked.size(); i++) {
                 if (!isNoted(asked.get(i), replies.get(i), database)) {
@@ -123,7 +123,7 @@ final class NodeRights {
 
     private CompletionStage<?> askByScript(int database, List<String> rights) {
         List<NodeCommand> scripts = rights.stream().map(RightTrial::script).toList();
-        return InDatabase.send(gateway, node, database, scripts).thenAccept(replies -> {
+        return DatabaseCommands.send(gateway, node, database, scripts).thenAccept(replies -> {
             for (int i = 0; i < rights.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Whole may) {
                     hasSelectors = true;

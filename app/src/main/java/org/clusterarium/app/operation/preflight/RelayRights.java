@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.model.deployment.AclGrant;
-import org.clusterarium.model.parse.RelaySkill;
+import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -41,34 +41,37 @@ public final class RelayRights {
     private RelayRights() {}
 
     /** The command that grants what is missing; empty if nothing is, or another reason stands in the way as well. */
-    public static Optional<String> missing(OperationMeans means, Plan plan, ClusterTopology now, ServerSkills skills) {
+    public static Optional<String> missing(
+            OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
         Optional<SlotMove> slow = plan.moves().stream()
-                .filter(move -> !skills.driver(move).isAtomic() && !skills.canRelay(move))
+                .filter(move -> !capabilities.driver(move).isAtomic() && !capabilities.canRelay(move))
                 .findFirst();
-        if (slow.isEmpty() || skills.databases() > 1) {
+        if (slow.isEmpty() || capabilities.databases() > 1) {
             return Optional.empty();
         }
-        MoveWays ways = new MoveWays(now, plan.nodes(), means.secrets());
+        NodeRoutes routes = new NodeRoutes(now, plan.nodes(), context.secrets());
         List<NodeAddress> ends = Stream.of(slow.get().source(), slow.get().target())
-                .map(ways::addressOf)
+                .map(routes::addressOf)
                 .toList();
         boolean couldDo = ends.stream()
-                .allMatch(end -> means.gateway()
-                        .sendAll(end, List.of(RelaySkill.FIRST_QUESTION, RelaySkill.QUESTIONS.get(0)))
-                        .thenApply(told -> RelaySkill.withstands(told.get(0)) && RelaySkill.isPossible(told.get(1)))
+                .allMatch(end -> context.gateway()
+                        .sendAll(end, List.of(RelaySupport.FIRST_QUESTION, RelaySupport.QUESTIONS.get(0)))
+                        .thenApply(told -> RelaySupport.withstands(told.get(0)) && RelaySupport.isPossible(told.get(1)))
                         .exceptionally(refused -> false)
                         .toCompletableFuture()
                         .join());
-        return couldDo ? lacking(means, ends) : Optional.empty();
+        return couldDo ? lacking(context, ends) : Optional.empty();
     }
 
-    private static Optional<String> lacking(OperationMeans means, List<NodeAddress> ends) {
+    private static Optional<String> lacking(OperationContext context, List<NodeAddress> ends) {
         NodeRights.Need need = new NodeRights.Need(new TreeSet<>(RIGHTS), new TreeSet<>());
-        String login =
-                means.secrets().secretFor(ends.get(0)).flatMap(NodeSecret::user).orElse("default");
+        String login = context.secrets()
+                .secretFor(ends.get(0))
+                .flatMap(NodeSecret::user)
+                .orElse("default");
         Set<String> lacking = new TreeSet<>();
         ends.stream()
-                .map(end -> NodeRights.ask(means.gateway(), end, login, need).toCompletableFuture())
+                .map(end -> NodeRights.ask(context.gateway(), end, login, need).toCompletableFuture())
                 .map(CompletableFuture::join)
                 .forEach(answer -> lacking.addAll(answer.lacking()));
         return lacking.isEmpty() ? Optional.empty() : Optional.of(AclGrant.line(login, lacking, true));

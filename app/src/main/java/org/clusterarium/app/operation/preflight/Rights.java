@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.model.deployment.AclGrant;
@@ -35,9 +35,9 @@ public final class Rights {
      *
      * @throws IllegalStateException naming what is missing, and where
      */
-    public static void require(OperationMeans means, Plan plan, ClusterTopology now) {
-        ServerSkills skills = ServerSkills.ask(means, plan, plan.steps(), now);
-        require(means, plan, plan.steps(), now, skills, RunnerOptions.DEFAULT.move());
+    public static void require(OperationContext context, Plan plan, ClusterTopology now) {
+        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
+        require(context, plan, plan.steps(), now, capabilities, RunnerOptions.DEFAULT.move());
     }
 
     /**
@@ -48,17 +48,17 @@ public final class Rights {
      * @throws IllegalStateException naming what is missing, and where
      */
     public static void require(
-            OperationMeans means,
+            OperationContext context,
             Plan plan,
             List<PlanStep> steps,
             ClusterTopology now,
-            ServerSkills skills,
+            ServerCapabilities capabilities,
             MoveOptions how) {
-        MoveWays ways = new MoveWays(now, plan.nodes(), means.secrets());
-        StepRights rights = new StepRights(ways, now, skills, how, server -> isClustered(means, server));
+        NodeRoutes routes = new NodeRoutes(now, plan.nodes(), context.secrets());
+        StepRights rights = new StepRights(routes, now, capabilities, how, server -> isClustered(context, server));
         steps.forEach(rights::add);
-        require(means.gateway(), means.secrets(), rights.needed());
-        SentinelRights.require(means.gateway(), steps, now);
+        require(context.gateway(), context.secrets(), rights.needed());
+        SentinelRights.require(context.gateway(), steps, now);
     }
 
     /**
@@ -126,8 +126,8 @@ public final class Rights {
         }
     }
 
-    private static boolean isClustered(OperationMeans means, NodeAddress server) {
-        return means.gateway()
+    private static boolean isClustered(OperationContext context, NodeAddress server) {
+        return context.gateway()
                 .send(server, NodeCommand.of("INFO", "cluster"))
                 .exceptionally(refused -> new NodeReply.Nothing())
                 .toCompletableFuture()

@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.Inquiry;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.servers.survey.SentinelFinder;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -65,12 +65,13 @@ public final class SentinelGuard {
 
     private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {
         now.node(node)
-                .flatMap(server -> SentinelFinder.hosts(Inquiry.send(gateway, server.address(), List.of(CONNECTIONS))
-                                .toCompletableFuture()
-                                .join()
-                                .get(0)
-                                .text()
-                                .orElse(""))
+                .flatMap(server -> SentinelFinder.hosts(
+                                ServerQuery.send(gateway, server.address(), List.of(CONNECTIONS))
+                                        .toCompletableFuture()
+                                        .join()
+                                        .get(0)
+                                        .text()
+                                        .orElse(""))
                         .values()
                         .stream()
                         .findFirst())

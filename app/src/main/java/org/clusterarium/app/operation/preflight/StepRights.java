@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.step.Dialect;
 import org.clusterarium.model.operation.MoveOptions;
 import org.clusterarium.model.plan.PlanStep;
@@ -31,29 +31,29 @@ final class StepRights {
     private static final String MIGRATE = "migrate";
     private static final String SELECT = "select";
 
-    private final MoveWays ways;
+    private final NodeRoutes routes;
     private final Dialect dialect;
     private final ClusterTopology now;
-    private final ServerSkills skills;
+    private final ServerCapabilities capabilities;
     private final MoveOptions how;
     private final Predicate<NodeAddress> isClustered;
     private final Map<NodeAddress, NodeRights.Need> needed = new LinkedHashMap<>();
 
     /**
-     * @param skills of the servers that take part in the steps
+     * @param capabilities of the servers that take part in the steps
      * @param how slots will be moved
      * @param isClustered whether a server outside, at its address, is in cluster mode
      */
     StepRights(
-            MoveWays ways,
+            NodeRoutes routes,
             ClusterTopology now,
-            ServerSkills skills,
+            ServerCapabilities capabilities,
             MoveOptions how,
             Predicate<NodeAddress> isClustered) {
-        this.ways = ways;
+        this.routes = routes;
         this.dialect = Dialect.of(now.shape());
         this.now = now;
-        this.skills = skills;
+        this.capabilities = capabilities;
         this.how = how;
         this.isClustered = isClustered;
     }
@@ -73,7 +73,7 @@ final class StepRights {
         rule.rights().forEach(this::at);
         if (rule.asksAll()) {
             // a server that does not tell would be passed over
-            ways.everybodyBut(List.of()).forEach(node -> at(node, VIEW));
+            routes.everybodyBut(List.of()).forEach(node -> at(node, VIEW));
         }
         switch (step) {
             case PlanStep.MoveSlots moved -> move(moved.move());
@@ -100,7 +100,7 @@ final class StepRights {
     }
 
     private void move(SlotMove move) {
-        switch (skills.driver(move)) {
+        switch (capabilities.driver(move)) {
             case CLUSTER_MIGRATION -> at(move.target(), "cluster|migration");
             case MIGRATESLOTS ->
                 at(move.source(), "cluster|migrateslots", "cluster|getslotmigrations", "cluster|cancelslotmigrations");
@@ -134,8 +134,8 @@ final class StepRights {
 
     /** A slot moves with its keys in all databases. */
     private void useDatabases(NodeId node) {
-        for (int database = 0; database < skills.databases(); database++) {
-            useDatabase(ways.addressOf(node), database);
+        for (int database = 0; database < capabilities.databases(); database++) {
+            useDatabase(routes.addressOf(node), database);
         }
     }
 
@@ -160,7 +160,7 @@ final class StepRights {
                 if (compares) {
                     at(master.id(), "dump", "exists");
                 }
-                useDatabase(ways.addressOf(master.id()), keys.into());
+                useDatabase(routes.addressOf(master.id()), keys.into());
             }
         }
     }
@@ -170,7 +170,7 @@ final class StepRights {
     }
 
     private void at(NodeId node, String... rights) {
-        at(ways.addressOf(node), rights);
+        at(routes.addressOf(node), rights);
     }
 
     private void at(NodeAddress node, String... rights) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.journal.JournalFile;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.operation.preflight.MoveRisks;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * is open, and so locked against others, until it is closed. {@link #run()} and {@link #resume} block; all else may be called from any thread.
  */
 public final class OperationRun implements AutoCloseable {
-    private final OperationMeans means;
+    private final OperationContext context;
     private final JournalFile journal;
     private final RunnerOptions options;
     private final RunProgress progress;
@@ -55,10 +55,10 @@ public final class OperationRun implements AutoCloseable {
     private volatile OperationPace pace;
     private volatile boolean stopWanted;
     private volatile String problem = "";
-    private final OperationRemains remains;
+    private final UnfinishedWork remains;
 
     /** Of the first leg, which follows at once. */
-    private volatile @Nullable ServerSkills justAsked;
+    private volatile @Nullable ServerCapabilities justAsked;
 
     private Optional<Risk> slowerWay = Optional.empty();
 
@@ -66,19 +66,19 @@ public final class OperationRun implements AutoCloseable {
     private Map<Integer, PlanStep> carriedOut = Map.of();
 
     private OperationRun(
-            OperationMeans means,
+            OperationContext context,
             JournalFile journal,
             OperationState state,
             RunnerOptions options,
             OperationPace pace,
             OperationListener listener) {
-        this.means = means;
+        this.context = context;
         this.journal = journal;
         this.state = state;
         this.options = options;
         this.pace = pace;
         this.progress = new RunProgress(this::state, listener);
-        this.remains = new OperationRemains(means, this::state);
+        this.remains = new UnfinishedWork(context, this::state);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class OperationRun implements AutoCloseable {
      * @throws IllegalStateException if this user lacks rights for a step, a server could not take what it would get, or a key would do harm on its way
      */
     public static OperationRun begin(
-            OperationMeans means,
+            OperationContext context,
             OperationJournals journals,
             Plan plan,
             ClusterTopology now,
@@ -97,31 +97,31 @@ public final class OperationRun implements AutoCloseable {
             OperationPace pace,
             OperationListener listener)
             throws IOException {
-        SentinelGuard.require(means.gateway(), plan, now);
+        SentinelGuard.require(context.gateway(), plan, now);
         if (!options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
-            SentinelRights.requireNothingForgotten(means.gateway(), plan);
+            SentinelRights.requireNothingForgotten(context.gateway(), plan);
         }
-        ServerSkills skills = ServerSkills.ask(means, plan, plan.steps(), now);
-        Rights.require(means, plan, plan.steps(), now, skills, options.move());
+        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
+        Rights.require(context, plan, plan.steps(), now, capabilities, options.move());
         if (plan.kind() == PlanKind.RESTORE) {
             List<NodeAddress> members = now.nodes().stream()
                     .filter(ClusterNode::isUsable)
                     .map(ClusterNode::address)
                     .toList();
-            new TargetCluster(means.gateway(), members).requireEmpty();
+            new TargetCluster(context.gateway(), members).requireEmpty();
         }
         if (!options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
-            MoveRisks.requireRoom(means, plan, now, skills);
+            MoveRisks.requireRoom(context, plan, now, capabilities);
         }
         if (!options.accepted().contains(PlanObstacle.KEY_STALLS)) {
-            MoveRisks.requireNoStall(means, plan, now, skills);
+            MoveRisks.requireNoStall(context, plan, now, capabilities);
         }
-        Operation operation = OperationJournals.prepare(plan, now, skills.slotsPerStep());
-        OperationRun course = new OperationRun(
-                means, journals.begin(operation), OperationState.of(operation), options, pace, listener);
-        course.justAsked = skills;
-        course.slowerWay = RelayRights.missing(means, plan, now, skills).map(Risk.SlowerWay::new);
-        return course;
+        Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
+        OperationRun run = new OperationRun(
+                context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
+        run.justAsked = capabilities;
+        run.slowerWay = RelayRights.missing(context, plan, now, capabilities).map(Risk.SlowerWay::new);
+        return run;
     }
 
     /**
@@ -131,7 +131,7 @@ public final class OperationRun implements AutoCloseable {
      * @throws IOException if it cannot be written, or another process is at it
      */
     public static OperationRun reopen(
-            OperationMeans means, Path path, RunnerOptions options, OperationPace pace, OperationListener listener)
+            OperationContext context, Path path, RunnerOptions options, OperationPace pace, OperationListener listener)
             throws IOException {
         JournalFile journal = JournalFile.reopen(path);
         try {
@@ -140,7 +140,7 @@ public final class OperationRun implements AutoCloseable {
                 journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
                 state = state.after(new OperationEvent.Interrupted());
             }
-            return new OperationRun(means, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+            return new OperationRun(context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
         } catch (IOException | RuntimeException e) {
             journal.close();
             throw e;
@@ -178,7 +178,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /** What is left to do after everything was made ready; from now on wishes are heard. */
-    interface Leg {
+    interface Attempt {
         /**
          * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. The thread gives way to
          * others from then on, for there may be servers and their clients on this machine.
@@ -188,7 +188,7 @@ public final class OperationRun implements AutoCloseable {
 
     /** Carries it out until it is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. */
     public OperationState run(ClusterTopology now) throws IOException {
-        return leg(now).run();
+        return attempt(now).run();
     }
 
     /**
@@ -198,32 +198,32 @@ public final class OperationRun implements AutoCloseable {
      * @throws IllegalStateException if a step is blocked
      */
     public OperationState resume(List<NodeView> views) throws IOException {
-        return leg(views).run();
+        return attempt(views).run();
     }
 
     /** The first leg. */
-    Leg leg(ClusterTopology now) {
+    Attempt attempt(ClusterTopology now) {
         stopWanted = false;
         progress.startsAnew();
         carriedOut = state.operation().steps().stream()
                 .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
-        ServerSkills known = justAsked;
+        ServerCapabilities known = justAsked;
         justAsked = null;
-        return leg(
+        return attempt(
                 now,
-                known == null ? skills(state.operation().plan().steps(), now) : known,
+                known == null ? capabilities(state.operation().plan().steps(), now) : known,
                 options,
                 OperationRunner::run);
     }
 
     /** The leg after a stop. */
-    Leg leg(List<NodeView> views) {
+    Attempt attempt(List<NodeView> views) {
         stopWanted = false;
         progress.startsAnew();
         return nextLeg(views);
     }
 
-    private Leg nextLeg(List<NodeView> views) {
+    private Attempt nextLeg(List<NodeView> views) {
         Recovery recovery = recovery(views);
         carriedOut = recovery.steps().stream()
                 .collect(Collectors.toMap(advice -> advice.step().number(), StepAdvice::resumeAs));
@@ -232,10 +232,10 @@ public final class OperationRun implements AutoCloseable {
                 .map(StepAdvice::resumeAs)
                 .toList();
         ClusterTopology now = MergedView.of(views);
-        ServerSkills skills = skills(steps, now);
+        ServerCapabilities capabilities = capabilities(steps, now);
         RunnerOptions ofLeg = remains.goingOn(options, now);
-        Rights.require(means, state.operation().plan(), steps, now, skills, ofLeg.move());
-        return leg(now, skills, ofLeg, one -> one.resume(recovery));
+        Rights.require(context, state.operation().plan(), steps, now, capabilities, ofLeg.move());
+        return attempt(now, capabilities, ofLeg, one -> one.resume(recovery));
     }
 
     /** What each step needs now, and the way back. */
@@ -253,7 +253,7 @@ public final class OperationRun implements AutoCloseable {
             throws IOException {
         remains.requireNoneRunning();
         OperationRun back = begin(
-                means,
+                context,
                 journals.insteadOf(journal.path()),
                 recovery.wayBack(),
                 now,
@@ -274,12 +274,13 @@ public final class OperationRun implements AutoCloseable {
         OperationState go(OperationRunner one) throws IOException;
     }
 
-    private ServerSkills skills(List<PlanStep> steps, ClusterTopology now) {
-        return ServerSkills.ask(means, state.operation().plan(), steps, now);
+    private ServerCapabilities capabilities(List<PlanStep> steps, ClusterTopology now) {
+        return ServerCapabilities.ask(context, state.operation().plan(), steps, now);
     }
 
-    private Leg leg(ClusterTopology now, ServerSkills skills, RunnerOptions ofLeg, Go go) {
-        OperationRunner one = new OperationRunner(means, journal, state, now, skills, skills.adapt(ofLeg), progress);
+    private Attempt attempt(ClusterTopology now, ServerCapabilities capabilities, RunnerOptions ofLeg, Go go) {
+        OperationRunner one =
+                new OperationRunner(context, journal, state, now, capabilities, capabilities.adapt(ofLeg), progress);
         one.pace(pace);
         progress.begins();
         runner = one;
@@ -295,14 +296,15 @@ public final class OperationRun implements AutoCloseable {
                 progress.ends();
                 runner = null;
             }
-            return state.phase() == OperationPhase.FAILED ? afterFailover(now, skills) : state;
+            return state.phase() == OperationPhase.FAILED ? afterFailover(now, capabilities) : state;
         };
     }
 
     /** A master that fails over in the middle stops no move or backup for good: its successor has the slots, and both ends tell where each of them stands. */
-    private OperationState afterFailover(ClusterTopology now, ServerSkills skills) throws IOException {
-        SuccessorWatch watch = new SuccessorWatch(means.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
-        Optional<List<NodeView>> views = watch.await(state, skills);
+    private OperationState afterFailover(ClusterTopology now, ServerCapabilities capabilities) throws IOException {
+        SuccessorWatch watch =
+                new SuccessorWatch(context.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
+        Optional<List<NodeView>> views = watch.await(state, capabilities);
         if (views.isEmpty()) {
             return state;
         }

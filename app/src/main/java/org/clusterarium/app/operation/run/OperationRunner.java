@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.StepTime;
-import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.app.operation.StepWork;
 import org.clusterarium.app.operation.journal.JournalFile;
-import org.clusterarium.app.operation.move.SourceLanes;
+import org.clusterarium.app.operation.move.MigrateQueues;
 import org.clusterarium.app.operation.step.Dialect;
 import org.clusterarium.app.operation.step.StepFactory;
 import org.clusterarium.model.operation.OperationEvent;
@@ -49,7 +49,7 @@ public final class OperationRunner {
     private final StepTime time;
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Map<Integer, StepWork> running = new TreeMap<>();
-    private final SourceLanes lanes;
+    private final MigrateQueues lanes;
     private final int allSlots;
     private final boolean copies;
     private OperationState state;
@@ -73,22 +73,22 @@ public final class OperationRunner {
      * @param now the cluster as its nodes describe themselves: addresses, and the masters who are told of new owners
      */
     public OperationRunner(
-            OperationMeans means,
+            OperationContext context,
             JournalFile journal,
             OperationState state,
             ClusterTopology now,
             RunnerOptions options,
             OperationListener listener) {
-        this(means, journal, state, now, ServerSkills.LEAST, options, listener);
+        this(context, journal, state, now, ServerCapabilities.LEAST, options, listener);
     }
 
-    /** @param skills by which slots are moved */
+    /** @param capabilities by which slots are moved */
     OperationRunner(
-            OperationMeans means,
+            OperationContext context,
             JournalFile journal,
             OperationState state,
             ClusterTopology now,
-            ServerSkills skills,
+            ServerCapabilities capabilities,
             RunnerOptions options,
             OperationListener listener) {
         Plan plan = state.operation().plan();
@@ -97,12 +97,12 @@ public final class OperationRunner {
         this.state = state;
         this.options = options;
         this.listener = listener;
-        this.time = means.time();
-        MoveWays ways = skills.ways(now, plan, means.secrets());
-        this.lanes = new SourceLanes(means.gateway(), ways, options, inbox::add);
-        this.copies = skills.canRelay();
+        this.time = context.time();
+        NodeRoutes routes = capabilities.routes(now, plan, context.secrets());
+        this.lanes = new MigrateQueues(context.gateway(), routes, options, inbox::add);
+        this.copies = capabilities.canRelay();
         this.steps = new StepFactory(
-                new StepTools(means, ways, skills, options, lanes.throttle(), inbox::add),
+                new StepContext(context, routes, capabilities, options, lanes.throttle(), inbox::add),
                 Dialect.of(now.shape()),
                 lanes,
                 state.operation());

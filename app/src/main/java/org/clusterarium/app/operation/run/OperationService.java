@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.journal.JournalFile;
 import org.clusterarium.app.operation.journal.OperationJournals;
@@ -38,13 +38,13 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.BackupContent;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Measure;
@@ -67,29 +67,29 @@ public final class OperationService implements SessionWork {
     private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(15);
 
     private final SessionAccess place;
-    private final OperationMeans means;
+    private final OperationContext context;
     private final OperationJournals journals;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** An operation either goes on or is cancelled, not both at once. */
     private final Object turn = new Object();
 
-    private @Nullable OperationRun course;
+    private @Nullable OperationRun run;
     private @Nullable Thread running;
     private boolean starting;
     private boolean closed;
 
-    public OperationService(SessionAccess place, OperationMeans means, OperationJournals journals) {
+    public OperationService(SessionAccess place, OperationContext context, OperationJournals journals) {
         this.place = place;
-        this.means = means;
+        this.context = context;
         this.journals = journals;
     }
 
     /** On the servers of a session. Backups go to a folder beside that of the journals. */
     public static SessionWork on(SessionAccess place, Path journals) {
-        OperationMeans means = new OperationMeans(
+        OperationContext context = new OperationContext(
                 place.gateway().carryingOut(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
         return new OperationService(
-                place, means, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
+                place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }
 
     /** The same for a lab, whose journals end with it. */
@@ -109,7 +109,7 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
-        return async(() -> MoveRisks.of(means, plan, MergedView.of(views()), progress));
+        return async(() -> MoveRisks.of(context, plan, MergedView.of(views()), progress));
     }
 
     @Override
@@ -164,7 +164,7 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<BackupContent> backup(String folder) {
-        return async(() -> BackupScan.of(folder.isEmpty() ? means.backups() : Path.of(folder))
+        return async(() -> BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder))
                 .content());
     }
 
@@ -182,15 +182,15 @@ public final class OperationService implements SessionWork {
             if (plan.kind() == PlanKind.CREATE) {
                 requireEmpty(plan);
             }
-            OperationRun next =
-                    OperationRun.begin(means, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
-            return launch(next, next.leg(now));
+            OperationRun next = OperationRun.begin(
+                    context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+            return launch(next, next.attempt(now));
         });
     }
 
     @Override
     public synchronized Optional<OperationProgress> current() {
-        return Optional.ofNullable(course).map(OperationRun::progress);
+        return Optional.ofNullable(run).map(OperationRun::progress);
     }
 
     @Override
@@ -202,7 +202,7 @@ public final class OperationService implements SessionWork {
     public void resume() {
         OperationRun one;
         synchronized (this) {
-            one = course;
+            one = run;
             if (one == null || one.isOver() || starting || running != null && !one.hasFailed()) {
                 return;
             }
@@ -223,7 +223,7 @@ public final class OperationService implements SessionWork {
         endWaiting(one);
         List<NodeView> views = views();
         synchronized (turn) {
-            return one.isOver() ? one.progress() : launch(one, one.leg(views));
+            return one.isOver() ? one.progress() : launch(one, one.attempt(views));
         }
     }
 
@@ -266,14 +266,14 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<List<LeftOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> left() {
         return async(() -> {
             List<NodeView> views = views();
-            List<LeftOperation> left = new ArrayList<>();
+            List<UnfinishedOperation> left = new ArrayList<>();
             for (Path path : journals.unfinished(MergedView.of(views))) {
                 if (!JournalFile.isInUse(path)) {
                     OperationState state = OperationRun.left(path);
-                    left.add(new LeftOperation(
+                    left.add(new UnfinishedOperation(
                             state, JournalFile.startedMillis(path), RecoveryAdvisor.advise(state, views)));
                 }
             }
@@ -286,15 +286,15 @@ public final class OperationService implements SessionWork {
         return begin(() -> {
             List<NodeView> views = views();
             OperationRun one = reopen(id, MergedView.of(views), pace);
-            OperationRun.Leg leg;
+            OperationRun.Attempt attempt;
             try {
-                leg = one.leg(views);
+                attempt = one.attempt(views);
             } catch (RuntimeException refused) {
                 // otherwise it could not be resumed when what is missing is there
                 giveFree(one);
                 throw refused;
             }
-            return launch(one, leg);
+            return launch(one, attempt);
         });
     }
 
@@ -311,7 +311,7 @@ public final class OperationService implements SessionWork {
                     return one.progress();
                 }
                 OperationRun back = one.wayBack(journals, recovery, now, OperationListener.NONE);
-                return launch(back, back.leg(now));
+                return launch(back, back.attempt(now));
             }
         });
     }
@@ -340,7 +340,7 @@ public final class OperationService implements SessionWork {
         synchronized (this) {
             closed = true;
             thread = running;
-            last = course;
+            last = run;
         }
         try {
             if (thread != null && last != null) {
@@ -358,10 +358,10 @@ public final class OperationService implements SessionWork {
         threads.shutdown();
     }
 
-    private OperationProgress launch(OperationRun one, OperationRun.Leg leg) {
+    private OperationProgress launch(OperationRun one, OperationRun.Attempt attempt) {
         Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
             try {
-                leg.run();
+                attempt.run();
             } catch (IOException | RuntimeException e) {
                 LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
                 one.problem(Failures.message(e));
@@ -374,11 +374,11 @@ public final class OperationService implements SessionWork {
                 giveFree(one);
                 throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
             }
-            OperationRun before = course;
+            OperationRun before = run;
             if (before != null && before != one) {
                 giveFree(before);
             }
-            course = one;
+            run = one;
             running = thread;
         }
         one.problem("");
@@ -413,7 +413,7 @@ public final class OperationService implements SessionWork {
         return async(() -> {
             requireMayChange();
             synchronized (this) {
-                OperationRun last = course;
+                OperationRun last = run;
                 if (starting || running != null) {
                     throw new RefusedException(PlanObstacle.UNDER_WAY);
                 }
@@ -452,7 +452,7 @@ public final class OperationService implements SessionWork {
     private OperationRun reopen(String id, ClusterTopology now, OperationPace pace) throws IOException {
         for (Path path : journals.unfinished(now)) {
             if (JournalFile.id(path).equals(id)) {
-                return OperationRun.reopen(means, path, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+                return OperationRun.reopen(context, path, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
             }
         }
         throw new RefusedException(PlanObstacle.NOT_LEFT, id);
@@ -467,7 +467,7 @@ public final class OperationService implements SessionWork {
     }
 
     private synchronized Optional<OperationRun> known() {
-        return Optional.ofNullable(course);
+        return Optional.ofNullable(run);
     }
 
     private <T> CompletableFuture<T> async(Callable<T> work) {

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.OperationState;
@@ -51,8 +51,8 @@ record SuccessorWatch(
      *
      * @return the cluster in which the steps can go on; empty if they failed for another reason, or no replica took over in time
      */
-    Optional<List<NodeView>> await(OperationState state, ServerSkills skills) throws IOException {
-        long patienceMillis = 2 * nodeTimeoutMillis(state, skills) + ELECTION_MILLIS;
+    Optional<List<NodeView>> await(OperationState state, ServerCapabilities capabilities) throws IOException {
+        long patienceMillis = 2 * nodeTimeoutMillis(state, capabilities) + ELECTION_MILLIS;
         long began = System.nanoTime();
         try {
             while (!isStopWanted.getAsBoolean()
@@ -93,10 +93,10 @@ record SuccessorWatch(
         return Stream.concat(now.nodes().stream().filter(ClusterNode::isUsable).map(ClusterNode::address), newcomers);
     }
 
-    private long nodeTimeoutMillis(OperationState state, ServerSkills skills) {
+    private long nodeTimeoutMillis(OperationState state, ServerCapabilities capabilities) {
         return state.steps(StepStatus.FAILED).stream()
                 .flatMap(failed -> Succession.masters(steps.get(failed.number())).stream())
-                .mapToLong(node -> Math.min(LONGEST_NODE_TIMEOUT_MILLIS, skills.nodeTimeoutMillis(node)))
+                .mapToLong(node -> Math.min(LONGEST_NODE_TIMEOUT_MILLIS, capabilities.nodeTimeoutMillis(node)))
                 .max()
                 .orElse(0);
     }

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -9,8 +9,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** {@link PlanStep.AddSlots}. Slots that the node has already are left out; slots of others are refused by it. */
 final class AddSlotsStep extends SlotTableStep {
-    AddSlotsStep(StepTools tools, PlanStep.AddSlots step) {
-        super(tools, step.node(), step.slots());
+    AddSlotsStep(StepContext context, PlanStep.AddSlots step) {
+        super(context, step.node(), step.slots());
     }
 
     @Override

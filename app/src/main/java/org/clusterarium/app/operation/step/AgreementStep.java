@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.SlotWords;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.SlotCommands;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeView;
@@ -64,7 +64,7 @@ final class AgreementStep extends NodeStep {
     private final Map<NodeId, NodeId> contacts;
     private final Set<NodeId> fresh;
     private final List<NodeId> givenUp;
-    private final long began = tools().time().nanoTime();
+    private final long began = context().time().nanoTime();
     private long pauseNanos = FIRST_PAUSE_NANOS;
     private long introducedNanos = began - INTRODUCE_AGAIN_NANOS;
     /** Whether a newcomer that gets slots may have been removed before. */
@@ -81,14 +81,14 @@ final class AgreementStep extends NodeStep {
      * @param givenUp dead nodes whose slots may stay without a living owner
      */
     AgreementStep(
-            StepTools tools,
+            StepContext context,
             List<NodeId> departed,
             Map<NodeId, SlotSet> owners,
             Map<NodeId, NodeId> contacts,
             Set<NodeId> fresh,
             List<NodeId> givenUp) {
-        super(tools);
-        this.nodes = tools.ways().nodesBut(departed);
+        super(context);
+        this.nodes = context.routes().nodesBut(departed);
         this.departed = departed;
         this.owners = owners;
         this.contacts = contacts;
@@ -115,9 +115,9 @@ final class AgreementStep extends NodeStep {
         Optional<Reason> found = agreement.missing().or(() -> notServing(views, states));
         missing = found.or(() -> missing);
         if (!agreement.strangers().isEmpty() && (mayBeRefused || seconds() >= REFUSAL_SECONDS)) {
-            refusedNanos = tools().time().nanoTime();
+            refusedNanos = context().time().nanoTime();
         }
-        if (found.isEmpty() && tools().time().nanoTime() - refusedNanos < LASTING_NANOS) {
+        if (found.isEmpty() && context().time().nanoTime() - refusedNanos < LASTING_NANOS) {
             later(this::begin);
         } else if (found.isEmpty()) {
             // accepted for good: the wait after the moves need not make sure of it again
@@ -128,7 +128,7 @@ final class AgreementStep extends NodeStep {
         } else {
             forgetAgain(views);
             introduce(agreement.strangers());
-            if (tools().time().nanoTime() - began > LOST_NANOS) {
+            if (context().time().nanoTime() - began > LOST_NANOS) {
                 tellAgain(views);
             }
             laterWithin(PATIENCE_SECONDS, pauseNanos, this::begin, found.get());
@@ -182,12 +182,12 @@ final class AgreementStep extends NodeStep {
         for (NodeId node : departed) {
             views.stream()
                     .filter(view -> !view.observer().equals(node) && Membership.isListed(view.topology(), node))
-                    .forEach(view -> tools().gateway().send(addressOf(view.observer()), ForgetStep.command(node)));
+                    .forEach(view -> context().gateway().send(addressOf(view.observer()), ForgetStep.command(node)));
         }
     }
 
     private void introduce(List<Membership.Gap> strangers) {
-        long now = tools().time().nanoTime();
+        long now = context().time().nanoTime();
         if (now - introducedNanos < INTRODUCE_AGAIN_NANOS) {
             return;
         }
@@ -197,7 +197,7 @@ final class AgreementStep extends NodeStep {
                         .filter(nodes::contains)
                         .flatMap(other -> meeting(gap.node(), other).stream()))
                 .limit(MOST_INTRODUCTIONS)
-                .forEach(meeting -> tools().gateway().send(meeting.node(), meeting.command()));
+                .forEach(meeting -> context().gateway().send(meeting.node(), meeting.command()));
     }
 
     /** In the direction of the plan: a repair lets members meet the stranger. */
@@ -229,8 +229,8 @@ final class AgreementStep extends NodeStep {
                 List<NodeCommand> commands = new ArrayList<>();
                 lost.stream()
                         .forEach(slot -> commands.add(
-                                SlotWords.setSlot(slot, "NODE", master.id().value())));
-                tools().gateway().sendAll(addressOf(master.id()), commands);
+                                SlotCommands.setSlot(slot, "NODE", master.id().value())));
+                context().gateway().sendAll(addressOf(master.id()), commands);
             }
         }
     }

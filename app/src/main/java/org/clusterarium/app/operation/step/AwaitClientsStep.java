@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -22,18 +22,18 @@ final class AwaitClientsStep extends NodeStep {
 
     private final PlanStep.AwaitClients step;
     private long moved = -1;
-    private long askedNanos = tools().time().nanoTime();
+    private long askedNanos = context().time().nanoTime();
     private boolean isAsked;
 
-    AwaitClientsStep(StepTools tools, PlanStep.AwaitClients step) {
-        super(tools);
+    AwaitClientsStep(StepContext context, PlanStep.AwaitClients step) {
+        super(context);
         this.step = step;
     }
 
     @Override
     public void begin() {
         ask(step.node(), ERRORS, reply -> {
-            long now = tools().time().nanoTime();
+            long now = context().time().nanoTime();
             long answers = reply.text().map(AwaitClientsStep::moved).orElse(0L);
             if (answers != moved) {
                 isAsked = moved >= 0;

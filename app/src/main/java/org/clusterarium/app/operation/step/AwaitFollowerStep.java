@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import org.clusterarium.app.operation.AwaitReplicaStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
@@ -11,8 +11,8 @@ import org.clusterarium.model.topology.NodeAddress;
 final class AwaitFollowerStep extends AwaitReplicaStep {
     private final NodeAddress master;
 
-    AwaitFollowerStep(StepTools tools, PlanStep.AwaitReplica step) {
-        super(tools, step);
+    AwaitFollowerStep(StepContext context, PlanStep.AwaitReplica step) {
+        super(context, step);
         master = addressOf(step.master());
     }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
@@ -22,10 +22,10 @@ final class AwaitReturnStep extends NodeStep {
     private final List<NodeId> nodes;
     private final List<NodeAddress> everybody;
 
-    AwaitReturnStep(StepTools tools, PlanStep.AwaitReturn step, List<NodeId> departed) {
-        super(tools);
+    AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step, List<NodeId> departed) {
+        super(context);
         nodes = step.nodes();
-        everybody = tools.ways().everybodyBut(departed);
+        everybody = context.routes().everybodyBut(departed);
     }
 
     @Override

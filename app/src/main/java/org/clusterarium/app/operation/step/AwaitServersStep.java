@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -15,8 +15,8 @@ import org.clusterarium.model.topology.NodeId;
 final class AwaitServersStep extends NodeStep {
     private final List<NodeId> nodes;
 
-    AwaitServersStep(StepTools tools, PlanStep.AwaitReturn step) {
-        super(tools);
+    AwaitServersStep(StepContext context, PlanStep.AwaitReturn step) {
+        super(context);
         nodes = step.nodes();
     }
 

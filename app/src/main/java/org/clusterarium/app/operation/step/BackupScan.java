@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import org.clusterarium.app.keys.Crew;
 import org.clusterarium.app.keys.ShardFile;
+import org.clusterarium.app.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.plan.BackupContent;
@@ -49,13 +49,13 @@ public final class BackupScan {
     public static Found of(Path folder) throws IOException {
         BackupScan all = new BackupScan();
         long now = System.currentTimeMillis();
-        try (Crew crew = new Crew()) {
+        try (WorkerPool crew = new WorkerPool()) {
             List<Future<Shard>> scans = new ArrayList<>();
             for (BackupFiles.Shard shard : new BackupFiles(folder).shards()) {
                 scans.add(crew.submit(() -> Shard.read(shard, now)));
             }
             for (Future<Shard> scan : scans) {
-                all.add(Crew.result(scan));
+                all.add(WorkerPool.result(scan));
             }
         }
         String place = folder.toAbsolutePath().normalize().toString();

@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.io.IOException;
 import java.util.List;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.CommandRefusedException;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -19,8 +19,8 @@ final class BackupStep extends NodeStep {
     private final Content content;
 
     /** @param asked nodes whose views are written */
-    BackupStep(StepTools tools, List<NodeAddress> asked, Content content) {
-        super(tools);
+    BackupStep(StepContext context, List<NodeAddress> asked, Content content) {
+        super(context);
         this.asked = asked;
         this.content = content;
     }
@@ -37,13 +37,13 @@ final class BackupStep extends NodeStep {
                 views -> Thread.ofVirtual().name("backup").start(() -> {
                     Runnable end = this::complete;
                     try {
-                        content.to(new BackupFiles(tools().means().backups()), views);
+                        content.to(new BackupFiles(context().context().backups()), views);
                     } catch (RefusedException refused) {
                         end = () -> fail(refused.reason());
                     } catch (IOException | IllegalStateException | CommandRefusedException e) {
                         end = () -> fail(why(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage())));
                     }
-                    tools().inbox().execute(end);
+                    context().inbox().execute(end);
                 }));
     }
 }

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -18,8 +18,8 @@ final class ClaimSlotsStep extends SlotTableStep {
 
     private boolean bumped;
 
-    ClaimSlotsStep(StepTools tools, PlanStep.ClaimSlots step) {
-        super(tools, step.node(), step.slots());
+    ClaimSlotsStep(StepContext context, PlanStep.ClaimSlots step) {
+        super(context, step.node(), step.slots());
     }
 
     @Override

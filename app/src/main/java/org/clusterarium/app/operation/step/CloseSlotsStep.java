@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -13,8 +13,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 final class CloseSlotsStep extends SlotTableStep {
     private boolean wasSent;
 
-    CloseSlotsStep(StepTools tools, PlanStep.CloseSlots step) {
-        super(tools, step.node(), step.slots());
+    CloseSlotsStep(StepContext context, PlanStep.CloseSlots step) {
+        super(context, step.node(), step.slots());
     }
 
     @Override

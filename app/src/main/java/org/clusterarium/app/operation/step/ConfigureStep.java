@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -11,8 +11,8 @@ import org.clusterarium.model.plan.PlanStep;
 final class ConfigureStep extends NodeStep {
     private final PlanStep.Configure step;
 
-    ConfigureStep(StepTools tools, PlanStep.Configure step) {
-        super(tools);
+    ConfigureStep(StepContext context, PlanStep.Configure step) {
+        super(context);
         this.step = step;
     }
 

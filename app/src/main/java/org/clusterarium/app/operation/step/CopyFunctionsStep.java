@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.clusterarium.app.operation.FunctionLibraries;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -20,8 +20,8 @@ import org.clusterarium.model.plan.PlanStep;
 final class CopyFunctionsStep extends NodeStep {
     private final PlanStep.CopyFunctions step;
 
-    CopyFunctionsStep(StepTools tools, PlanStep.CopyFunctions step) {
-        super(tools);
+    CopyFunctionsStep(StepContext context, PlanStep.CopyFunctions step) {
+        super(context);
         this.step = step;
     }
 

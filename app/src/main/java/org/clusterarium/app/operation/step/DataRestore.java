@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.clusterarium.app.keys.Crew;
 import org.clusterarium.app.keys.ShardFile;
+import org.clusterarium.app.keys.WorkerPool;
 import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.model.deployment.NodeReply;
@@ -187,19 +187,19 @@ public final class DataRestore {
     /** Returns what went wrong with one of the masters; empty for nothing. */
     private String send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
             throws IOException {
-        Map<TargetCluster.Owner, MasterLane> lanes = new HashMap<>();
+        Map<TargetCluster.Owner, MasterPipeline> lanes = new HashMap<>();
         try {
             for (TargetCluster.Owner owner :
                     wanted.stream().mapToObj(slot -> owners[slot]).distinct().toList()) {
-                lanes.put(owner, new MasterLane(data.writer(owner.address()), sentKeys));
+                lanes.put(owner, new MasterPipeline(data.writer(owner.address()), sentKeys));
             }
         } catch (IOException e) {
-            lanes.values().forEach(MasterLane::drop);
+            lanes.values().forEach(MasterPipeline::drop);
             return String.valueOf(e.getMessage());
         }
         try {
             read(shards, wanted, Arrays.stream(owners).map(lanes::get).toList(), List.copyOf(lanes.values()));
-            for (MasterLane lane : lanes.values()) {
+            for (MasterPipeline lane : lanes.values()) {
                 while (!isStopping && !lane.isOver(PAUSE_MILLIS)) {
                     lane.mustMove(SILENCE_MILLIS);
                     progressed.run();
@@ -214,14 +214,15 @@ public final class DataRestore {
                     .findFirst()
                     .orElse("");
         } finally {
-            lanes.values().forEach(MasterLane::drop);
+            lanes.values().forEach(MasterPipeline::drop);
         }
     }
 
-    private void read(List<BackupFiles.Shard> shards, BitSet wanted, List<MasterLane> bySlot, List<MasterLane> all)
+    private void read(
+            List<BackupFiles.Shard> shards, BitSet wanted, List<MasterPipeline> bySlot, List<MasterPipeline> all)
             throws IOException {
         isVain = false;
-        try (Crew crew = new Crew()) {
+        try (WorkerPool crew = new WorkerPool()) {
             List<Future<ShardUpload.Sent>> reads = new ArrayList<>();
             for (BackupFiles.Shard shard : shards) {
                 ShardUpload upload =
@@ -229,12 +230,12 @@ public final class DataRestore {
                 reads.add(crew.submit(upload::run));
             }
             for (Future<ShardUpload.Sent> read : reads) {
-                while (!Crew.isDone(read, PAUSE_MILLIS)) {
+                while (!WorkerPool.isDone(read, PAUSE_MILLIS)) {
                     all.forEach(lane -> lane.mustMove(SILENCE_MILLIS));
-                    isVain = all.stream().noneMatch(MasterLane::isWhole);
+                    isVain = all.stream().noneMatch(MasterPipeline::isWhole);
                     progressed.run();
                 }
-                ShardUpload.Sent now = Crew.result(read);
+                ShardUpload.Sent now = WorkerPool.result(read);
                 sent.merge(now.shard().file(), now, (before, again) -> before.with(again, wanted));
             }
         }

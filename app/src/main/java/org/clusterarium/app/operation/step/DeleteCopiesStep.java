@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.move.SameCopies;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -18,8 +18,8 @@ final class DeleteCopiesStep extends MisplacedKeysStep {
 
     private final PlanStep.DeleteCopies step;
 
-    DeleteCopiesStep(StepTools tools, PlanStep.DeleteCopies step) {
-        super(tools, step.node(), step.owner(), step.slots());
+    DeleteCopiesStep(StepContext context, PlanStep.DeleteCopies step) {
+        super(context, step.node(), step.owner(), step.slots());
         this.step = step;
     }
 

@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.StepTools;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.operation.StepContext;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -12,8 +12,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** {@link PlanStep.DeleteSlots}, after a look that no key lies in them. */
 final class DeleteSlotsStep extends SlotTableStep {
-    DeleteSlotsStep(StepTools tools, PlanStep.DeleteSlots step) {
-        super(tools, step.node(), step.slots());
+    DeleteSlotsStep(StepContext context, PlanStep.DeleteSlots step) {
+        super(context, step.node(), step.slots());
     }
 
     @Override
@@ -36,13 +36,13 @@ final class DeleteSlotsStep extends SlotTableStep {
 
     /** Goes on if no database from this one on has a key. */
     private void count(int database, List<NodeCommand> questions, Runnable change) {
-        if (database == tools().options().move().databases()) {
+        if (database == context().options().move().databases()) {
             change.run();
             return;
         }
-        InDatabase.send(tools().gateway(), addressOf(node()), database, questions)
+        DatabaseCommands.send(context().gateway(), addressOf(node()), database, questions)
                 .exceptionally(unanswered -> List.of(new NodeReply.Nothing()))
-                .thenAccept(counts -> tools().inbox().execute(() -> {
+                .thenAccept(counts -> context().inbox().execute(() -> {
                     if (counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
                         count(database + 1, questions, change);
                     } else {

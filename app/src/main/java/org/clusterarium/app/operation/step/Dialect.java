@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.StepRule;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -19,7 +19,7 @@ public interface Dialect {
      * @param dialogue makes the dialogue, which has not begun
      * @param rights the commands that it sends to servers of the deployment as it is
      */
-    record Talk(Function<StepTools, NodeStep> dialogue, Function<ClusterTopology, List<StepRule.Rights>> rights) {}
+    record Talk(Function<StepContext, NodeStep> dialogue, Function<ClusterTopology, List<StepRule.Rights>> rights) {}
 
     static Dialect of(Shape shape) {
         return switch (shape) {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
@@ -29,8 +29,8 @@ final class DropCopiesStep extends FileStep {
     private long missing;
     private String example = "";
 
-    DropCopiesStep(StepTools tools, PlanStep.DropCopies step) {
-        super(tools);
+    DropCopiesStep(StepContext context, PlanStep.DropCopies step) {
+        super(context);
         this.step = step;
     }
 

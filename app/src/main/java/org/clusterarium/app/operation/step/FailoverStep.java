@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -38,10 +38,10 @@ final class FailoverStep extends NodeStep {
     private boolean isHolding;
     private long heldSince;
 
-    FailoverStep(StepTools tools, PlanStep.Failover step, List<NodeId> departed) {
-        super(tools);
+    FailoverStep(StepContext context, PlanStep.Failover step, List<NodeId> departed) {
+        super(context);
         this.step = step;
-        everybody = tools.ways().everybodyBut(departed);
+        everybody = context.routes().everybodyBut(departed);
     }
 
     @Override

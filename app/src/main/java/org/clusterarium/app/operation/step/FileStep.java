@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
@@ -25,8 +25,8 @@ abstract class FileStep extends NodeStep {
 
     private boolean isWriting;
 
-    FileStep(StepTools tools) {
-        super(tools);
+    FileStep(StepContext context) {
+        super(context);
     }
 
     /**

@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -13,8 +13,8 @@ import org.clusterarium.model.plan.PlanStep;
 final class FollowStep extends NodeStep {
     private final PlanStep.Replicate step;
 
-    FollowStep(StepTools tools, PlanStep.Replicate step) {
-        super(tools);
+    FollowStep(StepContext context, PlanStep.Replicate step) {
+        super(context);
         this.step = step;
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -26,8 +26,8 @@ final class ForgetStep extends NodeStep {
     private final List<NodeId> by;
     private final Set<NodeId> told = new TreeSet<>();
 
-    ForgetStep(StepTools tools, PlanStep.Forget step) {
-        super(tools);
+    ForgetStep(StepContext context, PlanStep.Forget step) {
+        super(context);
         node = step.node();
         by = step.by();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.plan.PlanStep;
@@ -24,8 +24,8 @@ final class HandOverStep extends NodeStep {
     private boolean isWaiting;
 
     /** @param earlier what was noted before an interruption: since then a server may have been restarted */
-    HandOverStep(StepTools tools, PlanStep.HandOver step, List<Noted> earlier) {
-        super(tools);
+    HandOverStep(StepContext context, PlanStep.HandOver step, List<Noted> earlier) {
+        super(context);
         nodes = step.nodes();
         known = new ArrayList<>(earlier);
         unknown = nodes.stream()

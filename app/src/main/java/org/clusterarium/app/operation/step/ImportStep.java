@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -50,11 +50,11 @@ final class ImportStep extends NodeStep {
     /** Whether the cluster may have had keys before. */
     private boolean mayClash;
 
-    ImportStep(StepTools tools, PlanStep.ImportKeys step, List<NodeId> departed) {
-        super(tools);
+    ImportStep(StepContext context, PlanStep.ImportKeys step, List<NodeId> departed) {
+        super(context);
         this.step = step;
-        everybody = tools.ways().everybodyBut(departed);
-        replaces = step.replace() || tools.options().move().replace();
+        everybody = context.routes().everybodyBut(departed);
+        replaces = step.replace() || context.options().move().replace();
     }
 
     @Override
@@ -106,7 +106,7 @@ final class ImportStep extends NodeStep {
     }
 
     private void scanNow() {
-        int most = Math.min(SCANNED, tools().throttle().mostKeys());
+        int most = Math.min(SCANNED, context().throttle().mostKeys());
         NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(most));
         askIn(step.database(), step.source(), List.of(scan), replies -> {
             if (replies.get(0) instanceof NodeReply.Sequence answer
@@ -133,12 +133,12 @@ final class ImportStep extends NodeStep {
      * @param isSecond whether they may have arrived a moment ago
      */
     private void bring(List<byte[]> keys, boolean isSecond, Runnable then) {
-        tools().throttle().sent(keys.size(), System.nanoTime());
+        context().throttle().sent(keys.size(), System.nanoTime());
         if (!mayClash || replaces) {
             send(keys, replaces, then);
             return;
         }
-        KeyClashes clashes = new KeyClashes(tools().gateway(), step, key -> addressOf(ownerOf(key)));
+        KeyClashes clashes = new KeyClashes(context().gateway(), step, key -> addressOf(ownerOf(key)));
         hear(clashes.among(keys), both -> {
             if (both.trouble().isPresent()) {
                 Reason reason = said(both.trouble().get());
@@ -182,9 +182,9 @@ final class ImportStep extends NodeStep {
         List<Batch> batches = batches(keys);
         List<NodeCommand> commands = batches.stream()
                 .map(batch -> {
-                    NodeAddress owner = tools().ways().takesKeysAt(batch.owner(), step.source());
+                    NodeAddress owner = context().routes().takesKeysAt(batch.owner(), step.source());
                     List<byte[]> words =
-                            MoveCommands.words(options, tools().ways().authentication(owner));
+                            MoveCommands.words(options, context().routes().authentication(owner));
                     return MoveCommands.migrate(owner, step.into(), size.timeoutMillis(), words, batch.keys());
                 })
                 .toList();

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.clusterarium.app.operation.move.SameCopies;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -82,7 +82,7 @@ final class KeyClashes {
         List<byte[]> some = keys.subList(from, Math.min(keys.size(), from + COMPARED_TOGETHER));
         // in this order, for DUMP counts as a use
         List<String> questions = List.of("OBJECT IDLETIME", "DUMP");
-        CompletionStage<List<NodeReply>> atSource = InDatabase.send(
+        CompletionStage<List<NodeReply>> atSource = DatabaseCommands.send(
                 gateway,
                 step.source(),
                 step.database(),
@@ -139,7 +139,7 @@ final class KeyClashes {
             List<NodeCommand> commands = places.stream()
                     .flatMap(place -> questions.stream().map(question -> command(question, keys.get(place))))
                     .toList();
-            asked.add(InDatabase.send(gateway, owner, step.into(), commands)
+            asked.add(DatabaseCommands.send(gateway, owner, step.into(), commands)
                     .thenAccept(replies -> {
                         for (int i = 0; i < places.size(); i++) {
                             int first = i * questions.size();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -30,8 +30,8 @@ final class MeetStep extends FileStep {
     private boolean isAlone;
 
     /** @param fresh gets the node if it has never been in a cluster */
-    MeetStep(StepTools tools, PlanStep.Meet step, Set<NodeId> fresh) {
-        super(tools);
+    MeetStep(StepContext context, PlanStep.Meet step, Set<NodeId> fresh) {
+        super(context);
         this.fresh = fresh;
         this.step = step;
     }

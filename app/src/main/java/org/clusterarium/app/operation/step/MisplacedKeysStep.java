@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.SlotWords;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.SlotCommands;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.move.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -41,12 +41,12 @@ abstract class MisplacedKeysStep extends NodeStep {
 
     private long lastProgress;
 
-    MisplacedKeysStep(StepTools tools, NodeId node, NodeId owner, SlotSet slots) {
-        super(tools);
+    MisplacedKeysStep(StepContext context, NodeId node, NodeId owner, SlotSet slots) {
+        super(context);
         this.node = node;
         this.owner = owner;
         this.slots = slots;
-        left.addAll(SlotPlace.in(slots, tools.options().move().databases()));
+        left.addAll(SlotPlace.in(slots, context.options().move().databases()));
     }
 
     /** How many keys to list at once, those that stay aside. */
@@ -79,7 +79,7 @@ abstract class MisplacedKeysStep extends NodeStep {
     private void mark(SlotSet which, Runnable then, String... state) {
         NodeAddress address = addressOf(node);
         List<Question> marks = which.stream()
-                .mapToObj(slot -> new Question(address, SlotWords.setSlot(slot, state)))
+                .mapToObj(slot -> new Question(address, SlotCommands.setSlot(slot, state)))
                 .toList();
         askAll(
                 marks,

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.move.SameCopies;
 import org.clusterarium.app.operation.move.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -22,8 +22,8 @@ final class MoveKeysStep extends MisplacedKeysStep {
     private BatchSize size = BatchSize.of(BatchLimits.DEFAULT);
     private long moved;
 
-    MoveKeysStep(StepTools tools, PlanStep.MoveKeys step) {
-        super(tools, step.source(), step.owner(), step.slots());
+    MoveKeysStep(StepContext context, PlanStep.MoveKeys step) {
+        super(context, step.source(), step.owner(), step.slots());
         this.step = step;
     }
 
@@ -34,7 +34,7 @@ final class MoveKeysStep extends MisplacedKeysStep {
 
     @Override
     int mostKeys() {
-        return Math.min(size.keys(), tools().throttle().mostKeys());
+        return Math.min(size.keys(), context().throttle().mostKeys());
     }
 
     @Override
@@ -43,14 +43,14 @@ final class MoveKeysStep extends MisplacedKeysStep {
     }
 
     private void migrate(List<byte[]> keys, List<String> options) {
-        NodeAddress owner = tools().ways().takesKeysAt(step.owner(), addressOf(step.source()));
+        NodeAddress owner = context().routes().takesKeysAt(step.owner(), addressOf(step.source()));
         int timeout = size.timeoutMillis();
-        List<byte[]> words = MoveCommands.words(options, tools().ways().authentication(owner));
+        List<byte[]> words = MoveCommands.words(options, context().routes().authentication(owner));
         SlotPlace place = place();
         MoveAction action = new MoveAction.MigrateKeys(
                 place.slot(), step.source(), step.owner(), place.database(), keys, !options.isEmpty(), timeout);
         NodeCommand migrate = MoveCommands.migrate(owner, place.database(), timeout, words, keys);
-        tools().throttle().sent(keys.size(), System.nanoTime());
+        context().throttle().sent(keys.size(), System.nanoTime());
         askIn(place.database(), addressOf(step.source()), List.of(migrate), replies -> {
             switch (MoveAnswer.of(action, replies.get(0))) {
                 case MoveAnswer.Busy busy -> compare(keys);

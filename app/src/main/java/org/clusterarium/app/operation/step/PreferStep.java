@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
@@ -19,8 +19,8 @@ final class PreferStep extends NodeStep {
     private final SentinelStep.Prefer step;
     private final NodeAddress replica;
 
-    PreferStep(StepTools tools, SentinelStep.Prefer step) {
-        super(tools);
+    PreferStep(StepContext context, SentinelStep.Prefer step) {
+        super(context);
         this.step = step;
         this.replica = addressOf(step.replica());
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
@@ -35,13 +35,13 @@ final class PromoteStep extends NodeStep {
     /** How the master calls the replica: it may see it come from another address than all others. */
     private NodeAddress listed;
 
-    PromoteStep(StepTools tools, PlanStep.Failover step, List<NodeId> departed) {
-        super(tools);
+    PromoteStep(StepContext context, PlanStep.Failover step, List<NodeId> departed) {
+        super(context);
         this.step = step;
         master = addressOf(step.master());
         replica = addressOf(step.replica());
         listed = replica;
-        List<NodeAddress> others = new ArrayList<>(tools.ways().everybodyBut(departed));
+        List<NodeAddress> others = new ArrayList<>(context.routes().everybodyBut(departed));
         others.remove(master);
         others.remove(replica);
         everybody = new ArrayList<>(List.of(master, replica));

@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.Optional;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -16,8 +16,8 @@ final class ReplicateStep extends NodeStep {
     private final NodeId node;
     private final NodeId master;
 
-    ReplicateStep(StepTools tools, PlanStep.Replicate step) {
-        super(tools);
+    ReplicateStep(StepContext context, PlanStep.Replicate step) {
+        super(context);
         node = step.node();
         master = step.master();
     }

@@ -20,18 +20,18 @@ final class ReplicationDialect implements Dialect {
         return switch (step) {
             case PlanStep.Replicate replicate ->
                 Optional.of(new Talk(
-                        tools -> new FollowStep(tools, replicate),
+                        context -> new FollowStep(context, replicate),
                         now -> List.of(at(replicate.node(), INFO, REPLICAOF))));
             case PlanStep.AwaitReplica wait ->
                 Optional.of(new Talk(
-                        tools -> new AwaitFollowerStep(tools, wait),
+                        context -> new AwaitFollowerStep(context, wait),
                         now -> List.of(at(wait.replica(), INFO), at(wait.master(), INFO))));
             case PlanStep.Failover failover ->
-                Optional.of(
-                        new Talk(tools -> new PromoteStep(tools, failover, departed), now -> rights(failover, now)));
+                Optional.of(new Talk(
+                        context -> new PromoteStep(context, failover, departed), now -> rights(failover, now)));
             case PlanStep.AwaitReturn comeback ->
                 Optional.of(new Talk(
-                        tools -> new AwaitServersStep(tools, comeback),
+                        context -> new AwaitServersStep(context, comeback),
                         now -> comeback.nodes().stream()
                                 .map(node -> at(node, INFO))
                                 .toList()));

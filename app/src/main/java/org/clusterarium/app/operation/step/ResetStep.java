@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TroubleKind;
@@ -25,8 +25,8 @@ final class ResetStep extends FileStep {
 
     private final PlanStep.Reset step;
 
-    ResetStep(StepTools tools, PlanStep.Reset step) {
-        super(tools);
+    ResetStep(StepContext context, PlanStep.Reset step) {
+        super(context);
         this.step = step;
     }
 
@@ -63,7 +63,7 @@ final class ResetStep extends FileStep {
                 ? isItself && step.hard()
                 : view.nodes().stream()
                         .anyMatch(node ->
-                                !node.has(NodeFlag.MYSELF) && tools().ways().knows(node.id()));
+                                !node.has(NodeFlag.MYSELF) && context().routes().knows(node.id()));
     }
 
     private void reset() {

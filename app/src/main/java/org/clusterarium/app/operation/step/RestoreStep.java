@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -17,12 +17,13 @@ final class RestoreStep extends NodeStep {
     private final PlanStep.RestoreData step;
     private final DataRestore restore;
 
-    RestoreStep(StepTools tools, PlanStep.RestoreData step, List<NodeId> departed) {
-        super(tools);
+    RestoreStep(StepContext context, PlanStep.RestoreData step, List<NodeId> departed) {
+        super(context);
         this.step = step;
-        TargetCluster cluster = new TargetCluster(tools.gateway(), tools.ways().everybodyBut(departed));
+        TargetCluster cluster =
+                new TargetCluster(context.gateway(), context.routes().everybodyBut(departed));
         this.restore = new DataRestore(
-                cluster, tools.means().data(), step, () -> tools.inbox().execute(() -> {}));
+                cluster, context.context().data(), step, () -> context.inbox().execute(() -> {}));
     }
 
     @Override
@@ -39,7 +40,7 @@ final class RestoreStep extends NodeStep {
                 // after a failure without this, the operation would wait forever
                 end = () -> fail(why(PlanObstacle.TARGET_SAYS, why(PlanObstacle.SAID, Failures.message(e))));
             }
-            tools().inbox().execute(end);
+            context().inbox().execute(end);
         });
     }
 

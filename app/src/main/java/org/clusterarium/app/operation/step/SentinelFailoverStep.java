@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -58,8 +58,8 @@ final class SentinelFailoverStep extends NodeStep {
     /** When the master's clients were first seen to wait for the ordered failover. */
     private OptionalLong blockedSince = OptionalLong.empty();
 
-    SentinelFailoverStep(StepTools tools, SentinelStep.FailOver step) {
-        super(tools);
+    SentinelFailoverStep(StepContext context, SentinelStep.FailOver step) {
+        super(context);
         this.step = step;
         this.master = step.master();
         this.leader = step.sentinels().getFirst();
@@ -184,7 +184,7 @@ final class SentinelFailoverStep extends NodeStep {
 
     /** The Sentinel has a user of its own at the master, who may lack the rights for this, and would try in vain. */
     private void coordinate() {
-        hear(SentinelTrials.ask(tools().gateway(), addressOf(master), SentinelTrials.COORDINATION), trial -> {
+        hear(SentinelTrials.ask(context().gateway(), addressOf(master), SentinelTrials.COORDINATION), trial -> {
             if (trial.denied().isEmpty()) {
                 orderCoordinated();
             } else {

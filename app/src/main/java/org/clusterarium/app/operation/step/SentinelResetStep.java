@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -17,18 +17,18 @@ final class SentinelResetStep extends NodeStep {
     private final SentinelStep.Reset step;
     private boolean isReset;
 
-    SentinelResetStep(StepTools tools, SentinelStep.Reset step) {
-        super(tools);
+    SentinelResetStep(StepContext context, SentinelStep.Reset step) {
+        super(context);
         this.step = step;
     }
 
     @Override
     public void begin() {
-        askAll(new SentinelLook(step.sentinel(), step.name()).questions(), this::look);
+        askAll(new SentinelQuery(step.sentinel(), step.name()).questions(), this::look);
     }
 
     private void look(List<NodeReply> replies) {
-        MasterReport master = SentinelLook.master(replies, step.name()).orElse(null);
+        MasterReport master = SentinelQuery.master(replies, step.name()).orElse(null);
         if (master == null) {
             fail(why(PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), said(replies.get(1))));
             return;

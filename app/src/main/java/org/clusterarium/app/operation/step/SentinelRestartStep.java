@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
@@ -27,8 +27,8 @@ final class SentinelRestartStep extends NodeStep {
 
     private Optional<Reason> difference = Optional.empty();
 
-    SentinelRestartStep(StepTools tools, SentinelStep.Restart step, List<Noted> notes) {
-        super(tools);
+    SentinelRestartStep(StepContext context, SentinelStep.Restart step, List<Noted> notes) {
+        super(context);
         this.step = step;
         this.check = new RestartCheck(notes, step.version());
     }
@@ -51,7 +51,7 @@ final class SentinelRestartStep extends NodeStep {
 
     private void look() {
         String address = step.sentinel().hostAndPort();
-        askPatiently(new SentinelLook(step.sentinel(), step.name()).questions(), replies -> {
+        askPatiently(new SentinelQuery(step.sentinel(), step.name()).questions(), replies -> {
             Optional<String> info = replies.get(0).text();
             if (isFinished()) {
                 return;
@@ -78,13 +78,13 @@ final class SentinelRestartStep extends NodeStep {
 
     /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
     private Reason silence(String address, NodeReply reply) {
-        return tools().ways().hasPasswordWithSpaces()
+        return context().routes().hasPasswordWithSpaces()
                 ? why(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
                 : why(PlanObstacle.GIVES_NO_ANSWER, address, said(reply));
     }
 
     private void awaitOthers(List<NodeReply> replies) {
-        boolean hasFound = SentinelLook.master(replies, step.name())
+        boolean hasFound = SentinelQuery.master(replies, step.name())
                 .filter(master -> master.usableSentinels() > step.others()
                         && master.heirs().size() >= step.replicas())
                 .isPresent();

@@ -33,10 +33,10 @@ final class ShardUpload implements SlotGroups.Way {
     private final BackupFiles.Shard shard;
     private final BitSet wanted;
     private final boolean withoutModules;
-    private final List<MasterLane> lanes;
+    private final List<MasterPipeline> lanes;
     private final BooleanSupplier isStopping;
     private final SlotGroups texts = new SlotGroups();
-    private final Map<MasterLane, Part> parts = new HashMap<>();
+    private final Map<MasterPipeline, Part> parts = new HashMap<>();
     /** Keys that were sent, by slot. */
     private final int[] counts = new int[HashSlot.COUNT];
 
@@ -63,7 +63,7 @@ final class ShardUpload implements SlotGroups.Way {
             BackupFiles.Shard shard,
             BitSet wanted,
             boolean withoutModules,
-            List<MasterLane> lanes,
+            List<MasterPipeline> lanes,
             BooleanSupplier isStopping) {
         this.shard = shard;
         this.wanted = shard.slots().and(SlotSet.ofBits(wanted)).toBits();
@@ -128,8 +128,8 @@ final class ShardUpload implements SlotGroups.Way {
     }
 
     private void restore(RdbFile file, int slot) throws IOException {
-        MasterLane lane = lanes.get(slot);
-        boolean isLong = file.valueBytes() > MasterLane.LOAD_BYTES;
+        MasterPipeline lane = lanes.get(slot);
+        boolean isLong = file.valueBytes() > MasterPipeline.LOAD_BYTES;
         if (isLong) {
             flush(lane);
             lane.turn().lock();
@@ -141,7 +141,7 @@ final class ShardUpload implements SlotGroups.Way {
             to.word(file.key());
             to.word(file.expires() ? bytes(Long.toString(file.expireAtMillis())) : FOREVER);
             CommandBuffer end = file.payload(to, full -> {
-                lane.put(new MasterLane.Load(full, 0, 0, database));
+                lane.put(new MasterPipeline.Load(full, 0, 0, database));
                 return lane.buffer();
             });
             part(lane).commands = end;
@@ -160,7 +160,7 @@ final class ShardUpload implements SlotGroups.Way {
         }
     }
 
-    private Part part(MasterLane lane) {
+    private Part part(MasterPipeline lane) {
         return parts.computeIfAbsent(lane, first -> new Part(first.buffer()));
     }
 
@@ -171,25 +171,25 @@ final class ShardUpload implements SlotGroups.Way {
 
     @Override
     public void added(int slot, int keys) throws IOException {
-        MasterLane lane = lanes.get(slot);
+        MasterPipeline lane = lanes.get(slot);
         Part part = part(lane);
         part.replies++;
         part.keys += keys;
-        if (part.commands.length() > MasterLane.LOAD_BYTES) {
+        if (part.commands.length() > MasterPipeline.LOAD_BYTES) {
             flush(lane);
         }
     }
 
-    private void flush(MasterLane lane) throws IOException {
+    private void flush(MasterPipeline lane) throws IOException {
         Part part = parts.remove(lane);
         if (part != null && part.commands.length() > 0) {
-            lane.put(new MasterLane.Load(part.commands, part.replies, part.keys, database));
+            lane.put(new MasterPipeline.Load(part.commands, part.replies, part.keys, database));
         }
     }
 
     private void sendAll() throws IOException {
         texts.leave(this);
-        for (MasterLane lane : List.copyOf(parts.keySet())) {
+        for (MasterPipeline lane : List.copyOf(parts.keySet())) {
             flush(lane);
         }
     }

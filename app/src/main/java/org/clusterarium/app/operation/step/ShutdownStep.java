@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.step;
 
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TroubleKind;
@@ -16,8 +16,8 @@ final class ShutdownStep extends NodeStep {
 
     private final NodeId node;
 
-    ShutdownStep(StepTools tools, PlanStep.Shutdown step) {
-        super(tools);
+    ShutdownStep(StepContext context, PlanStep.Shutdown step) {
+        super(context);
         node = step.node();
     }
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.SlotWords;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.SlotCommands;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -26,8 +26,8 @@ abstract class SlotTableStep extends NodeStep {
     private boolean knowsNoRanges;
     private Reason refusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
 
-    SlotTableStep(StepTools tools, NodeId node, SlotSet slots) {
-        super(tools);
+    SlotTableStep(StepContext context, NodeId node, SlotSet slots) {
+        super(context);
         this.node = node;
         this.slots = slots;
     }
@@ -84,7 +84,9 @@ abstract class SlotTableStep extends NodeStep {
 
     /** ADDSLOTS or DELSLOTS. */
     final NodeCommand change(String subcommand, SlotSet which) {
-        return knowsNoRanges ? SlotWords.listed(subcommand, which) : SlotWords.ranges(subcommand + "RANGE", which);
+        return knowsNoRanges
+                ? SlotCommands.listed(subcommand, which)
+                : SlotCommands.ranges(subcommand + "RANGE", which);
     }
 
     final void tell(List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
@@ -106,7 +108,7 @@ abstract class SlotTableStep extends NodeStep {
     /** Only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */
     static List<NodeCommand> stable(SlotSet which) {
         List<NodeCommand> commands = new ArrayList<>();
-        which.stream().forEach(slot -> commands.add(SlotWords.setSlot(slot, "STABLE")));
+        which.stream().forEach(slot -> commands.add(SlotCommands.setSlot(slot, "STABLE")));
         return commands;
     }
 

@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.clusterarium.app.operation.AwaitReplicaStep;
-import org.clusterarium.app.operation.MoveWays;
+import org.clusterarium.app.operation.CommandStep;
+import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.OrderStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.StepWork;
-import org.clusterarium.app.operation.move.ServerMoveStep;
-import org.clusterarium.app.operation.move.SourceLanes;
-import org.clusterarium.app.operation.move.StepRun;
+import org.clusterarium.app.operation.move.AtomicSlotMigrationStep;
+import org.clusterarium.app.operation.move.MigrateQueues;
+import org.clusterarium.app.operation.move.MigrateSlotsStep;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -38,9 +38,9 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Begins steps: which class carries out which step. */
 public final class StepFactory {
-    private final StepTools tools;
+    private final StepContext context;
     private final Dialect dialect;
-    private final SourceLanes lanes;
+    private final MigrateQueues lanes;
     private final Map<NodeId, SlotSet> owners;
     /** The contact of each newcomer. */
     private final Map<NodeId, NodeId> contacts = new TreeMap<>();
@@ -55,10 +55,10 @@ public final class StepFactory {
      * @param dialect of the deployment
      * @param lanes of the keys of all moves
      */
-    public StepFactory(StepTools tools, Dialect dialect, SourceLanes lanes, Operation operation) {
+    public StepFactory(StepContext context, Dialect dialect, MigrateQueues lanes, Operation operation) {
         Plan plan = operation.plan();
         this.before = operation.before();
-        this.tools = tools;
+        this.context = context;
         this.dialect = dialect;
         this.lanes = lanes;
         this.owners = owners(plan.moves());
@@ -70,7 +70,7 @@ public final class StepFactory {
         // a repair mends what it can, and has told before which nodes it leaves as they are
         boolean isRepair = plan.kind() == PlanKind.FIX;
         this.givenUp = isRepair || contacts.isEmpty() && owners.isEmpty()
-                ? tools.ways().dead()
+                ? context.routes().dead()
                 : List.of();
     }
 
@@ -92,7 +92,7 @@ public final class StepFactory {
      */
     public StepWork begin(PlanStep step, List<NodeId> departed, List<OperationEvent.Noted> notes) {
         StepWork work = dialect.talk(step, departed)
-                .<StepWork>map(talk -> talk.dialogue().apply(tools))
+                .<StepWork>map(talk -> talk.dialogue().apply(context))
                 .orElseGet(() -> inCluster(step, departed, notes));
         if (work instanceof NodeStep dialogue) {
             dialogue.begin();
@@ -101,11 +101,11 @@ public final class StepFactory {
     }
 
     private StepWork move(SlotMove move) {
-        MoveDriver driver = tools.skills().driver(move);
+        MoveDriver driver = context.capabilities().driver(move);
         if (driver.isAtomic()) {
-            return new ServerMoveStep(tools, move, driver);
+            return new AtomicSlotMigrationStep(context, move, driver);
         }
-        StepRun run = new StepRun(move, tools, lanes);
+        MigrateSlotsStep run = new MigrateSlotsStep(move, context, lanes);
         run.start();
         return run;
     }
@@ -113,55 +113,55 @@ public final class StepFactory {
     private StepWork inCluster(PlanStep step, List<NodeId> departed, List<OperationEvent.Noted> notes) {
         return switch (step) {
             case PlanStep.MoveSlots moved -> move(moved.move());
-            case PlanStep.AwaitAgreement wait -> new AgreementStep(tools, departed, owners, contacts, fresh, givenUp);
-            case PlanStep.HandOver handOver -> new HandOverStep(tools, handOver, notes);
-            case PlanStep.VerifyRestart verify -> new VerifyRestartStep(tools, verify, notes);
+            case PlanStep.AwaitAgreement wait -> new AgreementStep(context, departed, owners, contacts, fresh, givenUp);
+            case PlanStep.HandOver handOver -> new HandOverStep(context, handOver, notes);
+            case PlanStep.VerifyRestart verify -> new VerifyRestartStep(context, verify, notes);
             case PlanStep.Detach detach -> detach(detach);
-            case PlanStep.AddSlots add -> new AddSlotsStep(tools, add);
-            case PlanStep.ClaimSlots claim -> new ClaimSlotsStep(tools, claim);
-            case PlanStep.YieldSlots yielded -> new YieldSlotsStep(tools, yielded);
-            case PlanStep.CloseSlots close -> new CloseSlotsStep(tools, close);
-            case PlanStep.DeleteSlots delete -> new DeleteSlotsStep(tools, delete);
+            case PlanStep.AddSlots add -> new AddSlotsStep(context, add);
+            case PlanStep.ClaimSlots claim -> new ClaimSlotsStep(context, claim);
+            case PlanStep.YieldSlots yielded -> new YieldSlotsStep(context, yielded);
+            case PlanStep.CloseSlots close -> new CloseSlotsStep(context, close);
+            case PlanStep.DeleteSlots delete -> new DeleteSlotsStep(context, delete);
             case PlanStep.SetConfigEpoch epoch -> setEpoch(epoch);
-            case PlanStep.Meet meet -> new MeetStep(tools, meet, fresh);
-            case PlanStep.CopyFunctions copy -> new CopyFunctionsStep(tools, copy);
-            case PlanStep.Replicate replicate -> new ReplicateStep(tools, replicate);
-            case PlanStep.AwaitReplica replica -> new AwaitReplicaStep(tools, replica);
-            case PlanStep.Failover failover -> new FailoverStep(tools, failover, departed);
-            case PlanStep.AwaitClients clients -> new AwaitClientsStep(tools, clients);
-            case PlanStep.Forget forget -> new ForgetStep(tools, forget);
-            case PlanStep.Reset reset -> new ResetStep(tools, reset);
-            case PlanStep.MoveKeys keys -> new MoveKeysStep(tools, keys);
-            case PlanStep.DeleteCopies copies -> new DeleteCopiesStep(tools, copies);
-            case PlanStep.DropCopies copies -> new DropCopiesStep(tools, copies);
-            case PlanStep.Configure configure -> new ConfigureStep(tools, configure);
-            case PlanStep.ImportKeys keys -> new ImportStep(tools, keys, departed);
-            case PlanStep.RestoreData restore -> new RestoreStep(tools, restore, departed);
+            case PlanStep.Meet meet -> new MeetStep(context, meet, fresh);
+            case PlanStep.CopyFunctions copy -> new CopyFunctionsStep(context, copy);
+            case PlanStep.Replicate replicate -> new ReplicateStep(context, replicate);
+            case PlanStep.AwaitReplica replica -> new AwaitReplicaStep(context, replica);
+            case PlanStep.Failover failover -> new FailoverStep(context, failover, departed);
+            case PlanStep.AwaitClients clients -> new AwaitClientsStep(context, clients);
+            case PlanStep.Forget forget -> new ForgetStep(context, forget);
+            case PlanStep.Reset reset -> new ResetStep(context, reset);
+            case PlanStep.MoveKeys keys -> new MoveKeysStep(context, keys);
+            case PlanStep.DeleteCopies copies -> new DeleteCopiesStep(context, copies);
+            case PlanStep.DropCopies copies -> new DropCopiesStep(context, copies);
+            case PlanStep.Configure configure -> new ConfigureStep(context, configure);
+            case PlanStep.ImportKeys keys -> new ImportStep(context, keys, departed);
+            case PlanStep.RestoreData restore -> new RestoreStep(context, restore, departed);
             case PlanStep.SaveData save -> saveData(save);
             case PlanStep.SaveTopology save ->
                 new BackupStep(
-                        tools, tools.ways().everybodyBut(departed), (files, views) -> files.save(unmoved(views)));
-            case PlanStep.Shutdown shutdown -> new ShutdownStep(tools, shutdown);
-            case SentinelStep ofSentinels -> SentinelSteps.of(tools, ofSentinels, notes);
-            case PlanStep.AwaitReturn comeback -> new AwaitReturnStep(tools, comeback, departed);
+                        context, context.routes().everybodyBut(departed), (files, views) -> files.save(unmoved(views)));
+            case PlanStep.Shutdown shutdown -> new ShutdownStep(context, shutdown);
+            case SentinelStep ofSentinels -> SentinelSteps.of(context, ofSentinels, notes);
+            case PlanStep.AwaitReturn comeback -> new AwaitReturnStep(context, comeback, departed);
         };
     }
 
     /** A node that has an epoch already refuses, and needs no other. */
     private StepWork setEpoch(PlanStep.SetConfigEpoch step) {
         NodeCommand command = NodeCommand.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(step.epoch()));
-        return new OrderStep(
-                tools,
-                tools.ways().addressOf(step.node()),
+        return new CommandStep(
+                context,
+                context.routes().addressOf(step.node()),
                 List.of(command),
                 reply -> reply.isOk() || reply instanceof NodeReply.Failure,
                 reply -> Reason.of(PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply)));
     }
 
     private StepWork detach(PlanStep.Detach step) {
-        return new OrderStep(
-                tools,
-                tools.ways().addressOf(step.node()),
+        return new CommandStep(
+                context,
+                context.routes().addressOf(step.node()),
                 ServerRole.followNobody(),
                 NodeReply::isOk,
                 reply -> Reason.of(PlanObstacle.NOT_DETACHED, step.node(), Reason.said(reply)));
@@ -193,14 +193,14 @@ public final class StepFactory {
 
     /** The file has the id of the master, even if a replica is read. */
     private StepWork saveData(PlanStep.SaveData step) {
-        MoveWays ways = tools.ways();
+        NodeRoutes routes = context.routes();
         return new BackupStep(
-                tools,
+                context,
                 List.of(),
                 (files, views) -> files.save(
-                        tools.means().data(),
-                        ways.addressOf(step.node()),
-                        ways.addressOf(step.master()),
+                        context.context().data(),
+                        routes.addressOf(step.node()),
+                        routes.addressOf(step.master()),
                         step.master()));
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
@@ -36,8 +36,8 @@ final class VerifyRestartStep extends NodeStep {
 
     private List<Reason> differences = List.of();
 
-    VerifyRestartStep(StepTools tools, PlanStep.VerifyRestart step, List<Noted> notes) {
-        super(tools);
+    VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step, List<Noted> notes) {
+        super(context);
         nodes = step.nodes();
         check = new RestartCheck(notes, step.version());
     }

@@ -2,8 +2,8 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.SlotWords;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.SlotCommands;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -15,8 +15,8 @@ import org.clusterarium.model.topology.SlotSet;
 final class YieldSlotsStep extends SlotTableStep {
     private final NodeId owner;
 
-    YieldSlotsStep(StepTools tools, PlanStep.YieldSlots step) {
-        super(tools, step.node(), step.slots());
+    YieldSlotsStep(StepContext context, PlanStep.YieldSlots step) {
+        super(context, step.node(), step.slots());
         owner = step.owner();
     }
 
@@ -36,7 +36,7 @@ final class YieldSlotsStep extends SlotTableStep {
         if (!own.isEmpty()) {
             commands.add(change("DELSLOTS", own));
         }
-        toMark.stream().forEach(slot -> commands.add(SlotWords.setSlot(slot, "IMPORTING", owner.value())));
+        toMark.stream().forEach(slot -> commands.add(SlotCommands.setSlot(slot, "IMPORTING", owner.value())));
         return commands;
     }
 }

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.servers.InDatabase;
-import org.clusterarium.app.servers.survey.QuestionPace;
+import org.clusterarium.app.servers.DatabaseCommands;
+import org.clusterarium.app.servers.survey.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -62,7 +62,7 @@ final class KeyScan {
         List<KeyId> keys = required(master, names).texts().stream()
                 .map(name -> KeyId.of(name, search.database()))
                 .toList();
-        QuestionPace pace = QuestionPace.of(SIZES_PER_SECOND, SIZES_AT_ONCE);
+        RequestPace pace = RequestPace.of(SIZES_PER_SECOND, SIZES_AT_ONCE);
         for (int from = 0; from < keys.size() && isWanted(); from += SIZES_AT_ONCE) {
             List<KeyId> part = keys.subList(from, Math.min(keys.size(), from + SIZES_AT_ONCE));
             pace.await(part.size());
@@ -76,7 +76,7 @@ final class KeyScan {
     }
 
     private List<NodeReply> ask(NodeAddress master, List<NodeCommand> questions) {
-        return InDatabase.send(gateway, master, search.database(), questions)
+        return DatabaseCommands.send(gateway, master, search.database(), questions)
                 .toCompletableFuture()
                 .join();
     }
@@ -93,7 +93,7 @@ final class KeyScan {
     }
 
     private void walk(NodeAddress master) {
-        QuestionPace pace = QuestionPace.of(search.perSecond(), 1);
+        RequestPace pace = RequestPace.of(search.perSecond(), 1);
         String cursor = "0";
         do {
             pace.await(1);

@@ -10,14 +10,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.InDatabase;
+import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandRefusedException;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
-import org.clusterarium.model.key.KeyDesk;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyEdit;
 import org.clusterarium.model.key.KeyId;
@@ -25,6 +24,7 @@ import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyQuestions;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.Capability;
@@ -33,7 +33,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks the master of each key. Follows the key if its slot moves meanwhile. */
-public final class KeyWork implements KeyDesk {
+public final class KeyWork implements KeyService {
     private static final NodeCommand ASKING = NodeCommand.of("ASKING");
     private static final int MOST_TURNS = 4;
 
@@ -224,7 +224,7 @@ public final class KeyWork implements KeyDesk {
 
     private List<NodeReply> send(NodeAddress node, KeyId key, List<NodeCommand> commands) {
         try {
-            return InDatabase.send(gateway, node, key.database(), commands)
+            return DatabaseCommands.send(gateway, node, key.database(), commands)
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.RecentCommands;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.watch.ClusterSession;
@@ -29,7 +29,7 @@ import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.observe.MemberFilter;
 import org.clusterarium.model.observe.MonitoredGroups;
-import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -54,7 +54,7 @@ public final class LabSession implements AutoCloseable {
     private final ClusterSession cluster;
     private final Optional<SessionWork> work;
     private final Optional<SentinelWatch> watch;
-    private final ReplicationLens replication = new ReplicationLens();
+    private final ReplicationAssembler replication = new ReplicationAssembler();
     private final Quiet quiet;
 
     private LabSession(String name, EmbeddedLab lab, List<String> masterNames, Optional<SessionWork.Maker> worker) {
@@ -66,8 +66,8 @@ public final class LabSession implements AutoCloseable {
                 ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
                 : ProbeWorkload.start(sentinels, masterNames, writes, lab::nowMicros);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
-        LettuceClusterGateway gateway = new LettuceClusterGateway(
-                GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)
+        ServerGateway gateway =
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)
                         .through(new LabTunnel(lab))
                         .withListener(log));
         this.watch = sentinels.isEmpty()

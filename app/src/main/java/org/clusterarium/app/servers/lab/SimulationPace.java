@@ -14,7 +14,7 @@ final class SimulationPace implements SimulationClock {
     /** If nothing happens within ten virtual minutes, nothing will. */
     private static final long SEARCH_MICROS = 600_000_000;
 
-    private volatile Wish wish = new Wish(1, Long.MAX_VALUE, lab -> false);
+    private volatile Goal wish = new Goal(1, Long.MAX_VALUE, lab -> false);
     private double owedMicros;
 
     /**
@@ -23,9 +23,9 @@ final class SimulationPace implements SimulationClock {
      * @param untilMicros time stands when the lab's clock has come there
      * @param isReached time stands when this is so, which is asked after each event
      */
-    private record Wish(double speed, long untilMicros, Predicate<VirtualLab> isReached) {}
+    private record Goal(double speed, long untilMicros, Predicate<VirtualLab> isReached) {}
 
-    private static final Wish NOTHING = new Wish(0, Long.MAX_VALUE, lab -> false);
+    private static final Goal NOTHING = new Goal(0, Long.MAX_VALUE, lab -> false);
 
     @Override
     public double speed() {
@@ -34,7 +34,7 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public void run(double speed) {
-        wish = speed > 0 ? new Wish(speed, Long.MAX_VALUE, lab -> false) : NOTHING;
+        wish = speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING;
     }
 
     @Override
@@ -68,12 +68,12 @@ final class SimulationPace implements SimulationClock {
 
     private void searchFor(Predicate<VirtualLab> what) {
         // the end of the search counts from where the simulation will be when it begins
-        wish = new Wish(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what);
+        wish = new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what);
     }
 
     @Override
     public void runTo(long micros) {
-        wish = new Wish(AS_FAST_AS_POSSIBLE, micros, lab -> false);
+        wish = new Goal(AS_FAST_AS_POSSIBLE, micros, lab -> false);
     }
 
     /**
@@ -82,9 +82,9 @@ final class SimulationPace implements SimulationClock {
      * @param elapsedNanos of our time since the last call
      */
     void letGoBy(VirtualLab lab, long elapsedNanos) {
-        Wish now = wish;
+        Goal now = wish;
         if (now.untilMicros() < 0) {
-            now = new Wish(now.speed(), lab.nowMicros() - now.untilMicros(), now.isReached());
+            now = new Goal(now.speed(), lab.nowMicros() - now.untilMicros(), now.isReached());
             wish = now;
         }
         owedMicros = now.speed() == AS_FAST_AS_POSSIBLE
@@ -108,7 +108,7 @@ final class SimulationPace implements SimulationClock {
     }
 
     /** Unless something else is wanted meanwhile. */
-    private synchronized void stop(Wish reached) {
+    private synchronized void stop(Goal reached) {
         if (wish == reached) {
             wish = NOTHING;
         }

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.ProtocolProbe;
 import org.clusterarium.app.servers.SecretSupplier;
-import org.clusterarium.app.servers.ServerKnock;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.survey.AddressGuess;
 import org.clusterarium.app.servers.survey.Listeners;
@@ -26,7 +26,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.SeedAnswer;
 import org.clusterarium.model.deployment.Trouble;
@@ -46,7 +46,7 @@ public final class ConnectionTester {
     private static final Duration KNOCK = Duration.ofSeconds(1);
 
     private final ConnectionSettings settings;
-    private final LettuceClusterGateway gateway;
+    private final ServerGateway gateway;
     private final Tunnel tunnel;
     private final SecretSupplier secrets;
     private final SentinelSurvey sentinels;
@@ -63,7 +63,7 @@ public final class ConnectionTester {
         this.settings = settings;
         this.tunnel = tunnel;
         this.secrets = secrets;
-        this.gateway = new LettuceClusterGateway(new GatewayOptions(
+        this.gateway = new ServerGateway(new GatewayOptions(
                 ConnectionMode.OBSERVE,
                 secrets,
                 LIMITS,
@@ -123,7 +123,7 @@ public final class ConnectionTester {
         NodeLocations found = NodeLocations.of(answers);
         AddressGuess guess = new AddressGuess(gateway.watcher(), settings.seeds());
         // otherwise a member that does not answer is dead, and servers beside the seeds must not get the password
-        List<NodeWay> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
+        List<NodeRoute> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
         return new ConnectReport(shape, seeds, ways, denied, uncreated);
     }
 
@@ -175,11 +175,11 @@ public final class ConnectionTester {
     private Optional<TroubleKind> spoken(NodeAddress seed, TroubleKind kind) {
         boolean encrypted = settings.tls().enabled();
         if (!encrypted && (kind == TroubleKind.LOST || kind == TroubleKind.NOT_REDIS)) {
-            return knock(seed, way -> ServerKnock.expectsTls(way, KNOCK), TroubleKind.TLS_EXPECTED);
+            return knock(seed, way -> ProtocolProbe.expectsTls(way, KNOCK), TroubleKind.TLS_EXPECTED);
         }
         if (encrypted
                 && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
-            return knock(seed, way -> ServerKnock.speaksPlain(way, KNOCK), TroubleKind.TLS_NOT_SPOKEN)
+            return knock(seed, way -> ProtocolProbe.speaksPlain(way, KNOCK), TroubleKind.TLS_NOT_SPOKEN)
                     // since TLS 1.3 a client learns only after its own handshake that its certificate is missed
                     .or(() -> Optional.of(kind == TroubleKind.LOST ? TroubleKind.TLS_CLIENT_CERTIFICATE : kind));
         }

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.RecentCommands;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.survey.Listeners;
 import org.clusterarium.app.servers.survey.NodeTroubles;
@@ -51,7 +51,7 @@ public final class Connector {
             Optional<SessionWork.Maker> worker) {
         RecentCommands log = new RecentCommands(WallClock::micros, cliOptions(settings));
         NodeTroubles troubles = new NodeTroubles(WallClock::micros);
-        LettuceClusterGateway gateway = new LettuceClusterGateway(new GatewayOptions(
+        ServerGateway gateway = new ServerGateway(new GatewayOptions(
                 ConnectionMode.OBSERVE,
                 secrets,
                 GatewayLimits.REMOTE,

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.NodeTroubles;
@@ -44,8 +44,8 @@ import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
-import org.clusterarium.model.key.KeyDesk;
-import org.clusterarium.model.observe.GossipWitness;
+import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
@@ -74,14 +74,14 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private static final long HIDDEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ConnectionSettings settings;
-    private final LettuceClusterGateway gateway;
+    private final ServerGateway gateway;
     private final GatewayListeners ears;
-    private final RemoteLens lens;
+    private final RemoteAssembler lens;
     private final ClusterSession cluster;
     private final SentinelWatch watch;
     private final AtomicBoolean watches = new AtomicBoolean();
     private final Optional<SessionWork> work;
-    private final KeyDesk keys;
+    private final KeyService keys;
     private final AtomicBoolean askedPermissions = new AtomicBoolean();
     private volatile Optional<List<Permission>> missing = Optional.empty();
     private volatile Optional<EventLog> events = Optional.empty();
@@ -106,7 +106,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
      */
     RemoteSession(
             ConnectionSettings settings,
-            LettuceClusterGateway gateway,
+            ServerGateway gateway,
             Logins logins,
             GatewayListeners ears,
             Optional<SessionWork.Maker> worker) {
@@ -114,9 +114,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.gateway = gateway;
         this.ears = ears;
         Set<NodeAddress> seeds = settings.known();
-        this.lens = new RemoteLens(seeds, settings.addressMap(), gateway::routes);
+        this.lens = new RemoteAssembler(seeds, settings.addressMap(), gateway::routes);
         RecordedTimeline timeline = new RecordedTimeline();
-        GossipWitness witness = new GossipWitness(timeline, this::linksOf);
+        GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(
                 new SentinelWatch.Sources(settings.seeds(), this::watchable),
                 gateway,
@@ -279,7 +279,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     @Override
-    public Optional<KeyDesk> keys() {
+    public Optional<KeyService> keys() {
         return Optional.of(keys);
     }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.MemberFilter;
 import org.clusterarium.model.observe.NodeLocations;
@@ -64,7 +64,7 @@ public record MappedSurvey(List<NodeObservation> answers, AddressMap routes, Add
     public List<NodeAddress> unvisited(AddressMap given) {
         NodeLocations found = NodeLocations.of(answers);
         List<NodeAddress> unvisited = new ArrayList<>();
-        for (NodeWay way : found.isElsewhere() ? List.<NodeWay>of() : found.ways()) {
+        for (NodeRoute way : found.isElsewhere() ? List.<NodeRoute>of() : found.ways()) {
             if (way.isMapped() && given.reachable(way.announced()).equals(way.announced())) {
                 unvisited.add(way.announced());
             }

@@ -23,7 +23,7 @@ final class PausedClients {
     private PausedClients() {}
 
     /** What keeps this master from taking writes. */
-    static Set<WriteObstacle> obstacles(NodeQuestions questions, NodeObservation master) {
+    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master) {
         Set<WriteObstacle> known = master.info().obstacles();
         if (known.contains(WriteObstacle.PAUSED) || known.contains(WriteObstacle.UNTOLD)) {
             return known;
@@ -39,14 +39,13 @@ final class PausedClients {
         return all;
     }
 
-    private static boolean has(
-            NodeQuestions questions, NodeAddress node, Pattern sign, String command, String argument) {
+    private static boolean has(NodeQueries questions, NodeAddress node, Pattern sign, String command, String argument) {
         return questions.ask(node, List.of(NodeCommand.of(command, argument))).stream()
                 .anyMatch(reply -> sign.matcher(reply.text().orElse("")).find());
     }
 
     /** A pause of writes holds scripts back too, also one that only asks something. */
-    private static boolean isHeldBack(NodeQuestions questions, NodeAddress node) {
+    private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
         return questions
                         .askAside(node, RightTrial.script("ping"))
                         .exceptionally(refused -> NodeReply.Text.of(""))

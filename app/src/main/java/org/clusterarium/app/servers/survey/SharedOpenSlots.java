@@ -15,7 +15,7 @@ final class SharedOpenSlots {
     private SharedOpenSlots() {}
 
     /** Blocks. False too if the server does not tell. */
-    static boolean at(NodeQuestions questions, NodeAddress master) {
+    static boolean at(NodeQueries questions, NodeAddress master) {
         return questions.ask(master, List.of(QUESTION)).stream().anyMatch(SharedOpenSlots::namesTimeout);
     }
 

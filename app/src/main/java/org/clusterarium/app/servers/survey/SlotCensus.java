@@ -29,7 +29,7 @@ public final class SlotCensus {
             DeploymentSnapshot now,
             BooleanSupplier goesOn) {
         SlotBoard board = new SlotBoard(Measure.KEYS);
-        new SlotRound(board, watcher, QuestionPace.of(PER_SECOND, SlotRounds.AT_ONCE), WallClock::micros)
+        new SlotRound(board, watcher, RequestPace.of(PER_SECOND, SlotRounds.AT_ONCE), WallClock::micros)
                 .walk(SlotRound.owners(now.topology(), reachable), goesOn);
         return SlotSample.of(now.timeMicros(), board.readings()::value);
     }

@@ -39,11 +39,11 @@ final class SlotMeasurement {
     /** Of a slot; observing permits no more. */
     private static final long MOST_KEYS_LOOKED_AT = 1_000;
 
-    private final NodeQuestions questions;
+    private final NodeQueries questions;
     private final NodeAddress node;
     private final SlotSet slots;
 
-    SlotMeasurement(NodeQuestions questions, NodeAddress node, SlotSet slots) {
+    SlotMeasurement(NodeQueries questions, NodeAddress node, SlotSet slots) {
         this.questions = questions;
         this.node = node;
         this.slots = slots;

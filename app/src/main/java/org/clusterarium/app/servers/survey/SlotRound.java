@@ -26,17 +26,17 @@ final class SlotRound {
     private final SlotBoard board;
     private final LongSupplier nowMicros;
     private final NodeTroubles troubles;
-    private final NodeQuestions questions;
+    private final NodeQueries questions;
     private final Set<NodeAddress> withoutStats = new HashSet<>();
 
     /** A master and its slots. */
     record Owner(NodeAddress reachable, SlotSet slots) {}
 
-    SlotRound(SlotBoard board, ClusterGateway watcher, QuestionPace pace, LongSupplier nowMicros) {
+    SlotRound(SlotBoard board, ClusterGateway watcher, RequestPace pace, LongSupplier nowMicros) {
         this.board = board;
         this.nowMicros = nowMicros;
         troubles = new NodeTroubles(nowMicros);
-        questions = new NodeQuestions(watcher, troubles, pace);
+        questions = new NodeQueries(watcher, troubles, pace);
     }
 
     /** The masters that can be asked. */

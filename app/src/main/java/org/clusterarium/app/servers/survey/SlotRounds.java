@@ -109,7 +109,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     private void round(SlotBoard wanted) {
         List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
         int perSecond = Math.min(AT_MOST, PER_MASTER * Math.max(1, owners.size()));
-        new SlotRound(wanted, watcher, QuestionPace.of(perSecond, AT_ONCE), nowMicros)
+        new SlotRound(wanted, watcher, RequestPace.of(perSecond, AT_ONCE), nowMicros)
                 .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
     }
 }

@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
-import org.clusterarium.model.observe.ReplicationLens;
+import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -42,7 +42,7 @@ public final class Survey {
             ask(next);
             next = unasked(asked);
         }
-        return new ReplicationLens().look(List.copyOf(answers.values()));
+        return new ReplicationAssembler().look(List.copyOf(answers.values()));
     }
 
     private void ask(Collection<NodeAddress> addresses) {

@@ -14,8 +14,8 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.key.KeyDesk;
-import org.clusterarium.model.observe.ChangeWitness;
+import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
@@ -49,7 +49,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile Optional<Operations> operations = Optional.empty();
-    private volatile Optional<KeyDesk> keys = Optional.empty();
+    private volatile Optional<KeyService> keys = Optional.empty();
     private volatile Optional<ServerConsole> console = Optional.empty();
     private volatile Consumer<DeploymentSnapshot> listener = snapshot -> {};
     private volatile Consumer<Boolean> onTouch = isUntouched -> {};
@@ -137,12 +137,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     /** The way to single keys from now on. */
-    public void offer(KeyDesk desk) {
+    public void offer(KeyService desk) {
         keys = Optional.of(desk);
     }
 
     @Override
-    public Optional<KeyDesk> keys() {
+    public Optional<KeyService> keys() {
         return keys;
     }
 
@@ -251,8 +251,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         DeploymentSnapshot linked = polled.withLinks(links.latest());
         DeploymentSnapshot snapshot = MonitoredGroups.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
-                ? ChangeWitness.between(latest, snapshot)
-                : ChangeWitness.inLab(latest, snapshot);
+                ? ChangeDetector.between(latest, snapshot)
+                : ChangeDetector.inLab(latest, snapshot);
         changes.forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {

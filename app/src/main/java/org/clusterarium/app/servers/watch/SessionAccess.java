@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.WorkGateway;
-import org.clusterarium.app.servers.survey.CloseLook;
+import org.clusterarium.app.servers.survey.Inspector;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.observe.MonitoredGroups;
@@ -66,7 +66,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
-        return new CloseLook(gateway.watcher(), guide.routes(), nowMicros)
+        return new Inspector(gateway.watcher(), guide.routes(), nowMicros)
                 .watchedBy(guide.sentinels())
                 .followedBy(progress)
                 .at(guide.nodes(), guide.hosts(), measures);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -83,8 +83,9 @@ class RightsTest {
 
     private static void require(Server server, String marks, PlanStep step) {
         Plan plan = new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of(step));
-        OperationMeans means = new OperationMeans(server, SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
-        Rights.require(means, plan, cluster(marks));
+        OperationContext context =
+                new OperationContext(server, SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
+        Rights.require(context, plan, cluster(marks));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class BigKeyMoveTest {
     @Test
     void aBigKeyIsNamedBeforeAndSurvivesTheMove() {
         try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000");
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             int slot = HashSlot.of("{b}ig".getBytes(StandardCharsets.UTF_8));
             int owner = slot / 5_462;
             int other = (owner + 1) % 3;
@@ -56,7 +56,7 @@ class BigKeyMoveTest {
                     });
 
             session.switchMode(ConnectionMode.OPERATE, "");
-            Desks.run(operations, plan);
+            TestOperations.run(operations, plan);
             assertThat(cluster.send(other, "STRLEN", "{b}ig")).isEqualTo(new NodeReply.Whole(BYTES));
             assertThat(cluster.send(other, "DBSIZE")).isEqualTo(new NodeReply.Whole(501));
             assertThat(cluster.send(owner, "DBSIZE")).isEqualTo(new NodeReply.Whole(0));

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ class DatabasesTest {
     @Test
     void keysOfEveryDatabaseMoveIntoTheSameDatabase() {
         try (DatabaseCluster cluster = new DatabaseCluster(3, 3);
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             session.switchMode(ConnectionMode.OPERATE, "");
             cluster.put(0, "{tag}first");
             cluster.put(2, "{tag}third");
             cluster.put(2, "stays");
             Operations operations = session.operations().orElseThrow();
             ClusterPicture picture = done(operations.survey(Set.of())).picture();
-            Desks.run(operations, toSecond(cluster, picture));
+            TestOperations.run(operations, toSecond(cluster, picture));
             assertThat(cluster.keys(1)).isEqualTo(List.of(Set.of("{tag}first"), Set.of(), Set.of("{tag}third")));
             assertThat(cluster.keys(0)).isEqualTo(List.of(Set.of(), Set.of(), Set.of("stays")));
         }
@@ -46,12 +46,12 @@ class DatabasesTest {
     @Test
     void aNewOwnerMayHaveMoreDatabases() {
         try (DatabaseCluster cluster = new DatabaseCluster(1, 4);
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             session.switchMode(ConnectionMode.OPERATE, "");
             cluster.put(0, "{tag}first");
             Operations operations = session.operations().orElseThrow();
             ClusterPicture picture = done(operations.survey(Set.of())).picture();
-            Desks.run(operations, toSecond(cluster, picture));
+            TestOperations.run(operations, toSecond(cluster, picture));
             assertThat(cluster.keys(1)).isEqualTo(List.of(Set.of("{tag}first"), Set.of(), Set.of(), Set.of()));
         }
     }

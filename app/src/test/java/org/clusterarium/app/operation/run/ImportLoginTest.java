@@ -2,7 +2,7 @@ package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.remote.RemoteSession;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -40,7 +40,7 @@ class ImportLoginTest {
     void theSourceHasALoginOfItsOwnThatIsWrittenDownNowhere() throws IOException {
         try (RealCluster cluster = RealCluster.start(2, 0);
                 RealRedis source = RealRedis.start();
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             fillAndLock(source);
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
@@ -54,7 +54,7 @@ class ImportLoginTest {
                     .as("an ACL user")
                     .isEqualTo(databases((long) KEYS));
 
-            Desks.run(
+            TestOperations.run(
                     operations,
                     ImportPlanner.plan(
                             done(operations.survey(Set.of())).picture(), source.address(), databases(0), false, false));
@@ -74,8 +74,7 @@ class ImportLoginTest {
     }
 
     private static void fillAndLock(RealRedis source) {
-        try (LettuceClusterGateway admin =
-                new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+        try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (int i = 0; i < KEYS; i++) {
                 send(admin, source, NodeCommand.of("SET", "key:" + i, "value"));
             }
@@ -84,7 +83,7 @@ class ImportLoginTest {
         }
     }
 
-    private static void send(LettuceClusterGateway admin, RealRedis source, NodeCommand command) {
+    private static void send(ServerGateway admin, RealRedis source, NodeCommand command) {
         assertThat(admin.send(source.address(), command).toCompletableFuture().join())
                 .isEqualTo(NodeReply.Text.of("OK"));
     }

@@ -1,6 +1,6 @@
 package org.clusterarium.app.operation.run;
 
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

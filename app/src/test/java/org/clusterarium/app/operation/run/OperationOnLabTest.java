@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.journal.OperationJournals;
 import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.app.servers.lab.LabSession;
@@ -200,8 +200,8 @@ class OperationOnLabTest {
 
     private static OperationService work(SessionAccess place, DataSource data, Path backups) {
         Path folder = place.guide().ownFolder().orElseThrow();
-        OperationMeans means = new OperationMeans(place.gateway().carryingOut(), place.secrets(), data, backups);
-        return new OperationService(place, means, new OperationJournals(folder.resolve("operations"), problem -> {}));
+        OperationContext context = new OperationContext(place.gateway().carryingOut(), place.secrets(), data, backups);
+        return new OperationService(place, context, new OperationJournals(folder.resolve("operations"), problem -> {}));
     }
 
     private static void run(Operations operations, Plan plan) {

@@ -2,10 +2,10 @@ package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.clusterarium.app.operation.run.Desks.awaitPhase;
-import static org.clusterarium.app.operation.run.Desks.done;
-import static org.clusterarium.app.operation.run.Desks.now;
-import static org.clusterarium.app.operation.run.Desks.run;
+import static org.clusterarium.app.operation.run.TestOperations.awaitPhase;
+import static org.clusterarium.app.operation.run.TestOperations.done;
+import static org.clusterarium.app.operation.run.TestOperations.now;
+import static org.clusterarium.app.operation.run.TestOperations.run;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,6 @@ import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.LeftOperation;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -31,6 +30,7 @@ import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.EmptyNode;
@@ -155,8 +155,9 @@ class OperationServiceTest {
             done(operations.start(again, OperationPace.FULL));
             Eventually.isTrue(
                     "it says what it waits for",
-                    () -> Desks.now(operations).awaited().isPresent());
-            assertThat(Desks.now(operations).awaited().orElseThrow().text()).contains("is not known to", "s more");
+                    () -> TestOperations.now(operations).awaited().isPresent());
+            assertThat(TestOperations.now(operations).awaited().orElseThrow().text())
+                    .contains("is not known to", "s more");
             assertThat(slots(operations, back.id())).isZero();
             operations.cancel();
             assertThat(keys(cluster)).isEqualTo(KEYS);
@@ -170,7 +171,7 @@ class OperationServiceTest {
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
             leaveBehind(operations, id(cluster, 0), id(cluster, 1));
-            List<LeftOperation> left = done(operations.left());
+            List<UnfinishedOperation> left = done(operations.left());
             assertThat(left).hasSize(1);
             assertThat(left.get(0).recovery().canResume()).isTrue();
             assertThat(left.get(0).state().phase()).isEqualTo(OperationPhase.INTERRUPTED);
@@ -190,7 +191,7 @@ class OperationServiceTest {
                     done(operations.rollBackLeft(done(operations.left()).get(0).id(), OperationPace.FULL));
             assertThat(back.state().phase()).isEqualTo(OperationPhase.CANCELLED);
             leaveBehind(operations, id(cluster, 1), id(cluster, 2));
-            LeftOperation last = done(operations.left()).get(0);
+            UnfinishedOperation last = done(operations.left()).get(0);
             String copied = copyKey(
                     cluster,
                     last.state().operation().plan().movedSlots().stream()
@@ -292,10 +293,10 @@ class OperationServiceTest {
     }
 
     private OperationJournals journals() {
-        return Desks.journals(folder);
+        return TestOperations.journals(folder);
     }
 
     private RemoteSession open(List<NodeAddress> seeds) {
-        return Desks.open(folder, seeds);
+        return TestOperations.open(folder, seeds);
     }
 }

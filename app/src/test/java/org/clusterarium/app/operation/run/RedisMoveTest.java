@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.operation.run.Desks.awaitPhase;
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.awaitPhase;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +51,7 @@ class RedisMoveTest {
 
     @Test
     void aPauseCancelsTheMigrationAtTheTargetAndGoingOnBeginsAnother() {
-        try (RemoteSession session = Desks.open(folder, cluster.addresses());
+        try (RemoteSession session = TestOperations.open(folder, cluster.addresses());
                 MovingSlot.Writer writer = new MovingSlot.Writer(cluster)) {
             Operations operations = beginSlowly(session);
             operations.pause();
@@ -80,14 +80,15 @@ class RedisMoveTest {
     }
 
     private void failOver(int replica, int owner) {
-        try (RemoteSession session = Desks.open(folder, cluster.addresses())) {
+        try (RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             Operations operations = beginSlowly(session);
             cluster.send(replica, "CLUSTER", "FAILOVER", "FORCE");
             Eventually.isTrue(
                     "the replica takes over", () -> replication(replica).contains("role:master"));
             sendQuickly();
             // the step fails, and begins again with the new master
-            Eventually.isTrue("it is done", () -> Desks.now(operations).state().phase() == OperationPhase.DONE);
+            Eventually.isTrue(
+                    "it is done", () -> TestOperations.now(operations).state().phase() == OperationPhase.DONE);
             assertThat(cluster.send(owner, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
                     .isEqualTo(new NodeReply.Whole(KEYS));
         }
@@ -98,9 +99,9 @@ class RedisMoveTest {
     void functionLibrariesOfTheTargetStay() {
         load(0, "return 1");
         load(1, "return 2");
-        try (RemoteSession session = Desks.open(folder, cluster.addresses())) {
+        try (RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             Operations operations = MovingSlot.operations(session);
-            Desks.run(operations, MovingSlot.plan(operations, cluster));
+            TestOperations.run(operations, MovingSlot.plan(operations, cluster));
         }
         assertThat(tasks(1)).isEmpty();
         assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))

@@ -29,9 +29,9 @@ class RunProgressTest {
 
     @Test
     void legsThatFollowEachOtherByThemselvesAreToldAsOne() {
-        leg(4, 0, 100);
+        attempt(4, 0, 100);
         progress.goesOn();
-        leg(6, 4, 50);
+        attempt(6, 4, 50);
         assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 10);
         assertThat(told).extracting(OperationListener.Progress::foundSlots).containsExactly(0, 0);
         assertThat(told).extracting(OperationListener.Progress::keys).containsExactly(100L, 150L);
@@ -40,17 +40,17 @@ class RunProgressTest {
 
     @Test
     void aLegThatAPersonAskedForIsToldByItself() {
-        leg(4, 0, 100);
+        attempt(4, 0, 100);
         progress.goesOn();
         progress.startsAnew();
-        leg(6, 4, 50);
+        attempt(6, 4, 50);
         assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 6);
         assertThat(now().movedKeys()).as("of the whole operation").isEqualTo(150);
     }
 
     @Test
     void keysOfALegBeforeAreNotCountedAgainForOneThatToldNothing() {
-        leg(4, 0, 100);
+        attempt(4, 0, 100);
         progress.begins();
         progress.ends();
         assertThat(now().movedKeys()).isEqualTo(100);
@@ -61,7 +61,7 @@ class RunProgressTest {
         Optional<Reason> successor = Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, id(1)));
         progress.awaits(successor);
         assertThat(told).as("nothing has begun").isEmpty();
-        leg(4, 0, 100);
+        attempt(4, 0, 100);
         progress.awaits(successor);
         progress.awaits(successor);
         progress.awaits(Optional.empty());
@@ -70,7 +70,7 @@ class RunProgressTest {
                 .containsExactly(Optional.empty(), successor, Optional.empty());
     }
 
-    private void leg(int slots, int found, long keys) {
+    private void attempt(int slots, int found, long keys) {
         progress.begins();
         progress.progressed(new OperationListener.Progress(
                 state,

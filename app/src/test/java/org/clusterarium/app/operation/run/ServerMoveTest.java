@@ -1,9 +1,9 @@
 package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.operation.run.Desks.awaitPhase;
-import static org.clusterarium.app.operation.run.Desks.done;
-import static org.clusterarium.app.operation.run.Desks.now;
+import static org.clusterarium.app.operation.run.TestOperations.awaitPhase;
+import static org.clusterarium.app.operation.run.TestOperations.done;
+import static org.clusterarium.app.operation.run.TestOperations.now;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ class ServerMoveTest {
             AtomicMove move =
                     new AtomicMove(driver, operation.steps().getFirst().move().orElseThrow());
             int asked = kind == Kind.REDIS ? 1 : 0;
-            try (JournalFile journal = Desks.journals(folder).begin(operation)) {
+            try (JournalFile journal = TestOperations.journals(folder).begin(operation)) {
                 journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
                 send(session, cluster, asked, move.start());
             }
@@ -200,7 +200,7 @@ class ServerMoveTest {
     }
 
     private RemoteSession open(MigratingCluster cluster) {
-        RemoteSession session = Desks.open(folder, cluster.addresses());
+        RemoteSession session = TestOperations.open(folder, cluster.addresses());
         session.switchMode(ConnectionMode.OPERATE, "");
         return session;
     }

@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.operation.run.Desks.awaitPhase;
-import static org.clusterarium.app.operation.run.Desks.done;
+import static org.clusterarium.app.operation.run.TestOperations.awaitPhase;
+import static org.clusterarium.app.operation.run.TestOperations.done;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,14 +29,14 @@ class ValkeyMoveTest {
     @Test
     void withSeveralDatabasesEachWriteStaysInItsOwn() {
         try (RealCluster cluster = start("--cluster-databases", "4");
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x");
                 cluster.send(0, "COPY", MovingSlot.TAG + i, MovingSlot.TAG + i, "DB", "3");
             }
             Operations operations = MovingSlot.operations(session);
             try (MovingSlot.Writer writer = new MovingSlot.Writer(cluster)) {
-                Desks.run(operations, MovingSlot.plan(operations, cluster));
+                TestOperations.run(operations, MovingSlot.plan(operations, cluster));
                 writer.close();
                 assertThat(writer.lost(1)).isEmpty();
             }
@@ -49,7 +49,7 @@ class ValkeyMoveTest {
     @Test
     void aPauseCancelsItsOwnMigrationAndGoingOnBeginsAnother() {
         try (RealCluster cluster = start("--enable-debug-command", "yes");
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x");
             }
@@ -76,14 +76,14 @@ class ValkeyMoveTest {
     @Test
     void aCacheThatIsNearlyFullGetsKeysOneByOne() {
         try (RealCluster cluster = start();
-                RemoteSession session = Desks.open(folder, cluster.addresses())) {
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x".repeat(10_000));
             }
             // three are in use already, and these three would fit; but the source has six
             cluster.send(1, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "maxmemory", "7500kb");
             Operations operations = MovingSlot.operations(session);
-            Desks.run(operations, MovingSlot.plan(operations, cluster));
+            TestOperations.run(operations, MovingSlot.plan(operations, cluster));
             assertThat(migrations(cluster)).isZero();
             assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
                     .isEqualTo(new NodeReply.Whole(KEYS));

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -33,8 +33,8 @@ class AgreementStepTest {
     @Test
     void aMovedSlotThatNobodyClaimsGoesToItsNewOwnerAgain() {
         try (RealCluster cluster = RealCluster.start(2, 0);
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
-                        ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").text().orElseThrow());
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
@@ -42,7 +42,7 @@ class AgreementStepTest {
             assertThat(cluster.send(0, "CLUSTER", "SETSLOT", "7", "NODE", target.value()))
                     .isEqualTo(NodeReply.Text.of("OK"));
             AgreementStep step = new AgreementStep(
-                    tools(gateway, new MoveWays(now, List.of(), SecretSupplier.NONE)),
+                    context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
                     List.of(),
                     Map.of(target, SlotSet.ofSlots(List.of(7))),
                     Map.of(),
@@ -60,8 +60,8 @@ class AgreementStepTest {
     void membersMeetAStrangerUntilTheyKnowIt() {
         try (RealCluster cluster = RealCluster.start(2, 0);
                 RealRedis stranger = RealRedis.start("--cluster-enabled", "yes");
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
-                        ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             ClusterNode itself = ClusterNodesParser.parse(
@@ -75,7 +75,7 @@ class AgreementStepTest {
             PlannedNode planned = new PlannedNode(itself.id(), stranger.address(), "");
             NodeId member = now.nodes().get(0).id();
             AgreementStep step = new AgreementStep(
-                    tools(gateway, new MoveWays(now, List.of(planned), SecretSupplier.NONE)),
+                    context(gateway, new NodeRoutes(now, List.of(planned), SecretSupplier.NONE)),
                     List.of(),
                     Map.of(),
                     Map.of(member, itself.id()),
@@ -93,14 +93,14 @@ class AgreementStepTest {
     @Test
     void whoLearnsOfADepartedNodeAgainForgetsItAgain() {
         try (RealCluster cluster = RealCluster.start(3, 1);
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
-                        ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             NodeId dead = new NodeId(cluster.send(3, "CLUSTER", "MYID").text().orElseThrow());
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             cluster.server(3).kill();
             AgreementStep step = new AgreementStep(
-                    tools(gateway, new MoveWays(now, List.of(), SecretSupplier.NONE)),
+                    context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
                     List.of(dead),
                     Map.of(),
                     Map.of(),
@@ -116,11 +116,11 @@ class AgreementStepTest {
         }
     }
 
-    private static StepTools tools(LettuceClusterGateway gateway, MoveWays ways) {
-        return new StepTools(
-                new OperationMeans(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
-                ways,
-                ServerSkills.LEAST,
+    private static StepContext context(ServerGateway gateway, NodeRoutes routes) {
+        return new StepContext(
+                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
+                routes,
+                ServerCapabilities.LEAST,
                 RunnerOptions.DEFAULT,
                 new Throttle(),
                 Runnable::run);

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.KeyWriter;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.CommandBuffer;
@@ -39,8 +39,8 @@ class DataRestoreTest {
     @TempDir
     private Path folder;
 
-    private final LettuceClusterGateway admin =
-            new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     private PlanStep.RestoreData step;
 
     @BeforeEach

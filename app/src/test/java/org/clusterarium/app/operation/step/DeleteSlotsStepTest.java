@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
-import org.clusterarium.app.operation.StepTools;
+import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -31,8 +31,8 @@ class DeleteSlotsStepTest {
     @Test
     void aSlotWithKeysInAnotherDatabaseKeepsItsOwner() {
         try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3");
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
-                        ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             NodeId owner = new NodeId(cluster.send(0, "CLUSTER", "MYID").text().orElseThrow());
@@ -50,20 +50,20 @@ class DeleteSlotsStepTest {
         }
     }
 
-    private static DeleteSlotsStep step(LettuceClusterGateway gateway, ClusterTopology now, NodeId owner, int slot) {
+    private static DeleteSlotsStep step(ServerGateway gateway, ClusterTopology now, NodeId owner, int slot) {
         DeleteSlotsStep step = new DeleteSlotsStep(
-                tools(gateway, new MoveWays(now, List.of(), SecretSupplier.NONE)),
+                context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
                 new PlanStep.DeleteSlots(owner, SlotSet.ofSlots(List.of(slot))));
         step.begin();
         Eventually.isTrue("the step ends", step::isFinished);
         return step;
     }
 
-    private static StepTools tools(LettuceClusterGateway gateway, MoveWays ways) {
-        return new StepTools(
-                new OperationMeans(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
-                ways,
-                ServerSkills.LEAST,
+    private static StepContext context(ServerGateway gateway, NodeRoutes routes) {
+        return new StepContext(
+                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
+                routes,
+                ServerCapabilities.LEAST,
                 RunnerOptions.DEFAULT.withMove(RunnerOptions.DEFAULT.move().withDatabases(3)),
                 new Throttle(),
                 Runnable::run);

@@ -11,12 +11,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.clusterarium.app.operation.AwaitReplicaStep;
-import org.clusterarium.app.operation.MoveWays;
-import org.clusterarium.app.operation.OperationMeans;
+import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerSkills;
+import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.StepTime;
-import org.clusterarium.app.operation.StepTools;
 import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -42,9 +42,9 @@ class WaitingStepsTest {
 
     private final Clock clock = new Clock();
 
-    private StepTools tools(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
-        return new StepTools(
-                new OperationMeans(
+    private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
+        return new StepContext(
+                new OperationContext(
                         new TwoNodes(away, other),
                         SecretSupplier.NONE,
                         (node, sink) -> {
@@ -52,8 +52,8 @@ class WaitingStepsTest {
                         },
                         Path.of(""),
                         clock),
-                new MoveWays(ClusterNodesParser.parse(NODES), List.of(), SecretSupplier.NONE),
-                ServerSkills.LEAST,
+                new NodeRoutes(ClusterNodesParser.parse(NODES), List.of(), SecretSupplier.NONE),
+                ServerCapabilities.LEAST,
                 RunnerOptions.DEFAULT,
                 new Throttle(),
                 Runnable::run);
@@ -62,7 +62,9 @@ class WaitingStepsTest {
     @Test
     void afterSecondsItIsToldWhichNodeIsWaitedFor() {
         AwaitReturnStep step = new AwaitReturnStep(
-                tools(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)), List.of());
+                context(command -> new CompletableFuture<>(), NODES),
+                new PlanStep.AwaitReturn(List.of(AWAY)),
+                List.of());
         step.begin();
         clock.pass(1);
         assertThat(step.awaited()).isEmpty();
@@ -92,7 +94,7 @@ class WaitingStepsTest {
      */
     private String copyingFor(int millis, String master) {
         AwaitReplicaStep step = new AwaitReplicaStep(
-                tools(
+                context(
                         command -> {
                             boolean copies = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime()) % 1000 < millis;
                             return CompletableFuture.completedStage(NodeReply.Text.of(
@@ -107,7 +109,7 @@ class WaitingStepsTest {
 
     @Test
     void aNodeThatDiesWhileItsKeysAreListedIsNamed() {
-        StepTools tools = tools(
+        StepContext context = context(
                 command -> CompletableFuture.completedStage(
                         switch (command.words()) {
                             case "CLUSTER NODES" -> NodeReply.Text.of(NODES.replace(" master", " myself,master"));
@@ -116,7 +118,7 @@ class WaitingStepsTest {
                         }),
                 "");
         DeleteCopiesStep step = new DeleteCopiesStep(
-                tools, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
+                context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
         step.begin();
         assertThat(step.failure()).hasValueSatisfying(why -> {
             assertThat(why.what()).isEqualTo(PlanObstacle.LISTS_NO_KEYS);

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.storage.RecordingStore;
 import org.clusterarium.app.support.Eventually;
+import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.check.SentinelCheck;
-import org.clusterarium.model.check.Wholeness;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -50,7 +50,7 @@ class LabSessionTest {
             assertThat(cluster.mode()).isEqualTo(ConnectionMode.LAB);
             Eventually.isTrue(
                     "the lab is whole and written to",
-                    () -> Wholeness.isWhole(cluster.latest())
+                    () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100);
             Eventually.isTrue("keys are counted slot by slot while somebody looks", () -> {
                 SlotReadings keys = cluster.slotGauge().orElseThrow().look(Measure.KEYS);
@@ -95,7 +95,7 @@ class LabSessionTest {
             ClusterSession cluster = lab.cluster();
             Eventually.isTrue(
                     "the master is written to, and all Sentinels would replace it",
-                    () -> Wholeness.isWhole(cluster.latest())
+                    () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100
                             && hindrance(cluster) == FailoverOutlook.Hindrance.NONE);
             // a Sentinel that has just heard of another one is not connected with it yet

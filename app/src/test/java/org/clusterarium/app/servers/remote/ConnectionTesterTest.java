@@ -24,7 +24,7 @@ import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.TlsSettings;
 import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.topology.ClusterNode;
@@ -155,7 +155,7 @@ class ConnectionTesterTest {
             }
             assertThat(test(ConnectionSettings.to("one seed", seeds.subList(0, 1)), SecretSupplier.NONE)
                             .unreached())
-                    .extracting(NodeWay::announced)
+                    .extracting(NodeRoute::announced)
                     .allMatch(address -> address.port() != 1);
         } finally {
             doors.forEach(TcpProxy::close);
@@ -223,10 +223,10 @@ class ConnectionTesterTest {
 
     /** A connection of somebody who may do everything. */
     private static final class RemoteGateway implements AutoCloseable {
-        private final org.clusterarium.app.servers.LettuceClusterGateway gateway;
+        private final org.clusterarium.app.servers.ServerGateway gateway;
 
         RemoteGateway(String password) {
-            gateway = new org.clusterarium.app.servers.LettuceClusterGateway(
+            gateway = new org.clusterarium.app.servers.ServerGateway(
                     org.clusterarium.model.deployment.ConnectionMode.LAB,
                     password("", password),
                     org.clusterarium.app.servers.GatewayLimits.DEFAULT);

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.RespServer;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sentinels and servers are asked at the same addresses, and often only the servers have a password. */
 class SentinelSurveyTest {
-    private final LettuceClusterGateway gateway = LettuceClusterGateway.brief(GatewayOptions.plain(
+    private final ServerGateway gateway = ServerGateway.brief(GatewayOptions.plain(
             ConnectionMode.OBSERVE,
             node -> Optional.of(NodeSecret.of("", "sesame".toCharArray())),
             GatewayLimits.DEFAULT));
@@ -85,7 +85,7 @@ class SentinelSurveyTest {
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         RespServer.Failure closed = new RespServer.Failure("NOAUTH Authentication required.");
         try (RealRedis server = RealRedis.start();
-                LettuceClusterGateway admin = LettuceClusterGateway.brief(
+                ServerGateway admin = ServerGateway.brief(
                         GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
                 RespServer liar = new RespServer(() -> words -> {
                     heard.add(words.getFirst());

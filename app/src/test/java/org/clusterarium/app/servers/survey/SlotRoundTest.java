@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.DatabaseCluster;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -41,8 +41,8 @@ class SlotRoundTest {
     @Test
     void keysAndMemoryOfEverySlotAreFoundOnServersWithoutSlotStats() {
         try (RealCluster cluster = RealCluster.start(2, 0);
-                LettuceClusterGateway gateway =
-                        new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             int slot = HashSlot.of("user:1".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             int owner = slot < HashSlot.COUNT / 2 ? 0 : 1;
             for (int i = 0; i < 7; i++) {
@@ -73,11 +73,11 @@ class SlotRoundTest {
     void keysOfEveryDatabaseCount() {
         int slot = HashSlot.of("tag".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         try (DatabaseCluster cluster = new DatabaseCluster(3, 3);
-                LettuceClusterGateway gateway =
-                        new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             NodeAddress first = cluster.addresses().get(0);
-            SlotMeasurement slots = new SlotMeasurement(
-                    new NodeQuestions(gateway.watcher(), ExchangeListener.NONE), first, SlotSet.ALL);
+            SlotMeasurement slots =
+                    new SlotMeasurement(new NodeQueries(gateway.watcher(), ExchangeListener.NONE), first, SlotSet.ALL);
             SlotSet asked = SlotSet.ofSlots(List.of(slot));
             assertThat(slots.count(asked)).hasValue(Map.of(slot, 0L));
             cluster.put(1, "{tag}second");
@@ -89,8 +89,8 @@ class SlotRoundTest {
     @Test
     void oneBigKeyDoesNotCountForAllKeysOfItsSlot() {
         try (RealCluster cluster = RealCluster.start(1, 0);
-                LettuceClusterGateway gateway =
-                        new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             List<Integer> slots = new ArrayList<>();
             for (int tag = 0; tag < 5; tag++) {
                 slots.add(HashSlot.of(Integer.toString(tag).getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
@@ -136,7 +136,7 @@ class SlotRoundTest {
             clock.addAndGet(nanos);
             server.bytesPerSlot += 600;
         });
-        SlotMeasurement slots = new SlotMeasurement(new NodeQuestions(server, ExchangeListener.NONE), A, half(0));
+        SlotMeasurement slots = new SlotMeasurement(new NodeQueries(server, ExchangeListener.NONE), A, half(0));
 
         assertThat(slots.take(Set.of(Measure.TRAFFIC), sample).traffic().orElseThrow())
                 .hasSize(HashSlot.COUNT / 2)
@@ -166,7 +166,7 @@ class SlotRoundTest {
                 // nothing is open
             }
         };
-        NodeQuestions questions = new NodeQuestions(silent, ExchangeListener.NONE);
+        NodeQueries questions = new NodeQueries(silent, ExchangeListener.NONE);
         List<NodeCommand> many = Collections.nCopies(10_000, NodeCommand.of("PING"));
         assertThat(questions.ask(A, many)).isEmpty();
         assertThat(questions.ask(A, 0, many)).isEmpty();
@@ -185,7 +185,7 @@ class SlotRoundTest {
     void mastersAreAskedInTurnsAndNobodyAfterTheLastLook() {
         Accountant server = new Accountant(true);
         List<SlotRound.Owner> owners = List.of(new SlotRound.Owner(A, half(0)), new SlotRound.Owner(B, half(1)));
-        SlotRound round = new SlotRound(new SlotBoard(Measure.KEYS), server, QuestionPace.FREE, nowMicros::get);
+        SlotRound round = new SlotRound(new SlotBoard(Measure.KEYS), server, RequestPace.FREE, nowMicros::get);
 
         round.walk(owners, () -> server.asked.size() < 4);
 
@@ -195,7 +195,7 @@ class SlotRoundTest {
     @Test
     void questionsKeepTheirPace() {
         AtomicLong clock = new AtomicLong();
-        QuestionPace pace = QuestionPace.of(1_000, 64, clock::get, clock::addAndGet);
+        RequestPace pace = RequestPace.of(1_000, 64, clock::get, clock::addAndGet);
         for (int i = 0; i < 50; i++) {
             pace.await(64);
         }
@@ -220,7 +220,7 @@ class SlotRoundTest {
     }
 
     private void walk(ClusterGateway gateway, SlotBoard board, List<SlotRound.Owner> owners) {
-        new SlotRound(board, gateway, QuestionPace.FREE, nowMicros::get).walk(owners, () -> true);
+        new SlotRound(board, gateway, RequestPace.FREE, nowMicros::get).walk(owners, () -> true);
     }
 
     /** Answers CLUSTER SLOT-STATS as Redis 8.2 does, with or without {@code cluster-slot-stats-enabled}. */

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -35,8 +35,8 @@ class ClientCommandsTest {
                         "--replicaof",
                         master.address().host(),
                         "" + master.address().port());
-                LettuceClusterGateway watcher = gateway();
-                LettuceClusterGateway client = gateway()) {
+                ServerGateway watcher = gateway();
+                ServerGateway client = gateway()) {
             NodeReader reader = new NodeReader(watcher, clock::get, new NoContext());
             Eventually.isTrue(
                     "the replica follows",
@@ -60,11 +60,11 @@ class ClientCommandsTest {
         }
     }
 
-    private static LettuceClusterGateway gateway() {
-        return new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+    private static ServerGateway gateway() {
+        return new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     }
 
-    private static void send(LettuceClusterGateway client, RealRedis server, int times, NodeCommand command) {
+    private static void send(ServerGateway client, RealRedis server, int times, NodeCommand command) {
         client.sendAll(server.address(), Collections.nCopies(times, command))
                 .toCompletableFuture()
                 .join();

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
@@ -81,8 +81,8 @@ class ClusterSessionTest {
     @Test
     void commandsOfThisProgramAreNotTakenForThoseOfClients() {
         try (RealCluster servers = RealCluster.start(1, 0);
-                LettuceClusterGateway gateway =
-                        new LettuceClusterGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
                 ClusterSession session = observe(servers.server(0).address(), gateway)) {
             List<Double> rates = new CopyOnWriteArrayList<>();
             session.onSnapshot(snapshot -> snapshot.nodes().values().forEach(node -> rates.add(node.opsPerSecond())));
@@ -126,11 +126,10 @@ class ClusterSessionTest {
     }
 
     private static ClusterSession observe(NodeAddress seed) {
-        return observe(
-                seed, new LettuceClusterGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT));
+        return observe(seed, new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT));
     }
 
-    private static ClusterSession observe(NodeAddress seed, LettuceClusterGateway gateway) {
+    private static ClusterSession observe(NodeAddress seed, ServerGateway gateway) {
         ClusterSession session = new ClusterSession(
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 gateway,

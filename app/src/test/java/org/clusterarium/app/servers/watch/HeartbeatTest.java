@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.LettuceClusterGateway;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -31,7 +31,7 @@ class HeartbeatTest {
     @Test
     void heartbeatsReplacePollsAndStillTellWhenAServerStopped() {
         try (RealCluster cluster = RealCluster.start(2, 0, "--cluster-node-timeout", "60000");
-                LettuceClusterGateway gateway = new LettuceClusterGateway(
+                ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,
                         GatewayLimits.DEFAULT.withCommandTimeout(QUICK.patience()));

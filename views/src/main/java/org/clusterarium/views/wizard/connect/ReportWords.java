@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.ConnectReport;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.SeedAnswer;
 import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
@@ -36,7 +36,8 @@ final class ReportWords {
         if (report.usable() && report.uncreated()) {
             lines.add(new ConnectViewModel.Line(true, texts.get("report.uncreated")));
         }
-        List<NodeWay> mapped = report.nodes().stream().filter(NodeWay::isMapped).toList();
+        List<NodeRoute> mapped =
+                report.nodes().stream().filter(NodeRoute::isMapped).toList();
         if (!mapped.isEmpty()) {
             lines.add(new ConnectViewModel.Line(true, texts.get("report.mapped", Integer.toString(mapped.size()))));
         }

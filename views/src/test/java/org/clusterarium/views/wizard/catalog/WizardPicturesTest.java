@@ -65,17 +65,20 @@ class WizardPicturesTest {
             keys.source().set("10.0.0.9:6379");
             keys.password().set("secret");
         };
-        picture(new Look(WizardKind.IMPORT, Theme.DARK, Locale.ENGLISH, 100, 1440, 900), "login", typed);
-        picture(new Look(WizardKind.IMPORT, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, 1440, 900), "login", typed);
+        picture(new Appearance(WizardKind.IMPORT, Theme.DARK, Locale.ENGLISH, 100, 1440, 900), "login", typed);
+        picture(
+                new Appearance(WizardKind.IMPORT, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, 1440, 900),
+                "login",
+                typed);
     }
 
     private static void picture(
             WizardKind kind, Theme theme, Locale language, int percent, double width, double height) {
-        picture(new Look(kind, theme, language, percent, width, height), "wizard", WizardPicturesTest::choose);
+        picture(new Appearance(kind, theme, language, percent, width, height), "wizard", WizardPicturesTest::choose);
     }
 
     /** How a wizard is shown. */
-    private record Look(WizardKind kind, Theme theme, Locale language, int percent, double width, double height) {
+    private record Appearance(WizardKind kind, Theme theme, Locale language, int percent, double width, double height) {
         @Override
         public String toString() {
             String name = theme.name().toLowerCase(Locale.ROOT);
@@ -83,7 +86,7 @@ class WizardPicturesTest {
         }
     }
 
-    private static void picture(Look look, String page, BiConsumer<WizardBench, WizardRequest> choices) {
+    private static void picture(Appearance look, String page, BiConsumer<WizardBench, WizardRequest> choices) {
         Locale language = look.language();
         WizardBench bench = new WizardBench(language);
         bench.operations().offering(NEWCOMER);

@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
-import org.clusterarium.model.deployment.NodeWay;
+import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedAnswer;
@@ -155,7 +155,7 @@ class ConnectViewModelTest {
                         Shape.CLUSTER,
                         "redis 7.0.15",
                         Optional.of(NODE))),
-                List.of(new NodeWay(NODE, new NodeAddress("172.17.0.2", 6379, 0), Optional.of(SEED))),
+                List.of(new NodeRoute(NODE, new NodeAddress("172.17.0.2", 6379, 0), Optional.of(SEED))),
                 List.of(new Permission("cluster|info", Permission.Purpose.WATCH)),
                 false);
     }

@@ -1,0 +1,133 @@
+package org.clusterarium.app.operation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.clusterarium.app.servers.survey.SlotMoveCommands;
+import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.WriteCheck;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.preview.MoveRates;
+
+/**
+ * What one server says of itself.
+ *
+ * @param migrations sub-commands of CLUSTER by which it moves slots itself, without those that a known defect forbids
+ * @param functions the code of its function libraries by their names; none if it does not tell
+ * @param databases how many it has; in cluster mode one, but for {@code cluster-databases} of Valkey 9; as many as are in use if it does not tell
+ * @param filled how many of them are in use, empty ones between them included
+ * @param tells whether it says how many it has
+ * @param usedBytes of memory; 0 if it does not tell
+ * @param roomBytes memory that it can take until its {@code maxmemory}; {@link Long#MAX_VALUE} without one
+ * @param evicts whether it deletes keys then, as its {@code maxmemory-policy} says; otherwise it refuses writes
+ * @param keys of all databases
+ * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if it does not tell
+ * @param refusals why it refuses writes, if it does
+ */
+record ServerFeatures(
+        Optional<ReportedVersion> version,
+        Set<String> migrations,
+        Map<String, String> functions,
+        int databases,
+        int filled,
+        boolean tells,
+        long usedBytes,
+        long roomBytes,
+        boolean evicts,
+        long keys,
+        long nodeTimeoutMillis,
+        Set<WriteObstacle> refusals) {
+    /** Of a server that may not tell, or was not asked. */
+    static final ServerFeatures SILENT = new ServerFeatures(
+            Optional.empty(), Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
+
+    /** To be sent together; {@link #of} takes the replies. */
+    static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    Stream.of(
+                            SlotMoveCommands.QUESTION,
+                            NodeCommand.of("INFO"),
+                            NodeCommand.of("CONFIG", "GET", "cluster-databases"),
+                            NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
+                            NodeCommand.of("CONFIG", "GET", "databases"),
+                            NodeCommand.of("INFO", "commandstats"),
+                            FunctionLibraries.QUESTION),
+                    WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
+            .toList();
+
+    private static final int FIRST_SETTING = QUESTIONS.size() - WriteCheck.SETTINGS.size();
+
+    /** Commands that run a script, as INFO counts them. */
+    private static final List<String> SCRIPTS = List.of("cmdstat_eval", "cmdstat_evalsha");
+
+    static ServerFeatures of(List<NodeReply> replies) {
+        InfoReply info = InfoParser.parse(replies.get(1).text().orElse(""));
+        SortedMap<Integer, Long> keys = info.keysByDatabase();
+        int filled = keys.isEmpty() ? 1 : keys.lastKey() + 1;
+        boolean isAlone = info.number("cluster_enabled").orElse(1) == 0;
+        NodeReply told = replies.get(isAlone ? 4 : 2);
+        int databases = (int) Math.max(filled, told.parameter().orElse(1L));
+        Optional<ReportedVersion> version = ReportedVersion.of(info);
+        boolean mixes = databases > 1
+                && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
+        InfoReply used = InfoParser.parse(replies.get(5).text().orElse(""));
+        boolean loses = runsScriptsInTransactions(used)
+                        && version.filter(KnownDefect.TRANSACTIONS_TORN::affects)
+                                .isPresent()
+                || used.text("cmdstat_msetex").isPresent()
+                        && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
+        return new ServerFeatures(
+                version,
+                mixes || loses ? Set.of() : SlotMoveCommands.known(replies.get(0)),
+                FunctionLibraries.of(replies.get(6)),
+                databases,
+                filled,
+                told instanceof NodeReply.Sequence,
+                info.number("used_memory").orElse(0),
+                room(info),
+                info.text("maxmemory_policy")
+                        .filter(policy -> !policy.equals("noeviction"))
+                        .isPresent(),
+                keys.values().stream().mapToLong(Long::longValue).sum(),
+                replies.get(3).parameter().orElse(Long.MAX_VALUE),
+                WriteCheck.refusals(NodeFacts.of(NodeInfo.of(info), false), settings(replies)));
+    }
+
+    private static Map<String, String> settings(List<NodeReply> replies) {
+        Map<String, String> settings = new TreeMap<>();
+        for (NodeReply reply : replies.subList(FIRST_SETTING, replies.size())) {
+            if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
+                settings.put(
+                        pair.items().get(0).text().orElse(""),
+                        pair.items().get(1).text().orElse(""));
+            }
+        }
+        return settings;
+    }
+
+    private static long room(InfoReply info) {
+        long most = info.number("maxmemory").orElse(0);
+        return most > 0 ? Math.max(0, most - info.number("used_memory").orElse(0)) : Long.MAX_VALUE;
+    }
+
+    /** Whether it may: it has run scripts, and transactions. */
+    private static boolean runsScriptsInTransactions(InfoReply used) {
+        return used.text("cmdstat_exec").isPresent()
+                && SCRIPTS.stream().anyMatch(script -> used.text(script).isPresent());
+    }
+
+    /** Whether a key could be so big that MIGRATE stops the server for longer than the others wait before they take it for dead. */
+    boolean mayHoldKeyThatStalls() {
+        return MoveRates.millisOfKey(usedBytes, false) >= nodeTimeoutMillis;
+    }
+}

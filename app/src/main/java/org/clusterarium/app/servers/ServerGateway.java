@@ -1,0 +1,462 @@
+package org.clusterarium.app.servers;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.CommandRefusedException;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.MaskedReplies;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OwnCommands;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * The gateway: lettuce for observers, {@link SocketTransport} for operations; RESP2, so that every server version answers in the same shape. Stages
+ * complete on the threads of the connections.
+ */
+public final class ServerGateway implements ClusterGateway, WorkGateway {
+    private static final NodeCommand SYNC = NodeCommand.of("SYNC");
+    private static final NodeReply OK = NodeReply.Text.of("OK");
+    private static final NodeReply NOT_SENT = new NodeReply.Failure("NOTSENT something before it failed");
+    /** A server takes seconds for a very large value. The same writer would fail at it again and again. */
+    private static final long WRITE_PATIENCE_MILLIS = 30_000;
+    /** In the window, a person ends what takes too long. */
+    private static final Duration MOST_PATIENCE = Duration.ofMinutes(10);
+
+    private final MemberTrust trust;
+    private final Logins logins;
+    private final GatewayOptions options;
+    private final SocketTransport direct;
+    private final Transport looking;
+    private final AtomicLong exchanges = new AtomicLong();
+    private final CommandCount count = new CommandCount();
+    private final ClusterGateway byHand;
+    private final Duration typedPatience;
+    private volatile ConnectionMode mode;
+    private volatile AddressMap routes;
+    private volatile boolean closed;
+
+    public ServerGateway(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
+        this(GatewayOptions.plain(mode, secrets, limits));
+    }
+
+    public ServerGateway(GatewayOptions options) {
+        this(options, false);
+    }
+
+    private ServerGateway(GatewayOptions given, boolean isBrief) {
+        this.trust = new MemberTrust(given.limits().connectTimeout());
+        this.logins = new Logins(given.secrets(), trust);
+        this.options = given.withSecrets(logins);
+        this.mode = options.mode();
+        this.routes = options.routes();
+        this.direct = new SocketTransport(options);
+        this.typedPatience = isBrief ? options.limits().commandTimeout() : MOST_PATIENCE;
+        this.looking = isBrief ? direct : new LettuceTransport(options);
+        this.byHand = new Face(CommandPolicy::permits, false, looking);
+    }
+
+    /** For a command line that is over in a second: without lettuce. */
+    public static ServerGateway brief(GatewayOptions options) {
+        return new ServerGateway(options, true);
+    }
+
+    /**
+     * From now on the password goes to these addresses, and to others that only nodes have named if enough members list them.
+     *
+     * @param named by a person, or reached in an earlier session
+     */
+    public void trustOnly(Collection<NodeAddress> named) {
+        trust.named(named);
+        trust.named(options.routes().entries().stream()
+                .map(AddressMap.Entry::reachable)
+                .toList());
+    }
+
+    /** How long a command line waits for a reply from now on: not long while it looks around, because a server that hangs is to be named soon. */
+    public void patience(Duration patience) {
+        direct.patience(patience);
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return mode;
+    }
+
+    /** Holds for every command sent from now on. */
+    public void switchTo(ConnectionMode newMode) {
+        mode = newMode;
+    }
+
+    public AddressMap routes() {
+        return routes;
+    }
+
+    /** Where nodes are reached from now on; connections that exist stay. */
+    public void routes(AddressMap newRoutes) {
+        routes = newRoutes;
+    }
+
+    /** {@inheritDoc} Connections to it are made anew. */
+    @Override
+    public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
+        logins.set(server, secret);
+        hangUp(server);
+    }
+
+    @Override
+    public void logInAsUsual(NodeAddress server) {
+        if (logins.forget(server)) {
+            hangUp(server);
+        }
+    }
+
+    private void hangUp(NodeAddress server) {
+        direct.hangUp(server);
+        looking.hangUp(server);
+    }
+
+    /** Sends to where the node that announces the address is reached, as {@link #routes()} says. */
+    @Override
+    public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+        return byHand.send(node, command);
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+        return byHand.sendAll(node, commands);
+    }
+
+    @Override
+    public OwnCommands own(NodeAddress node) {
+        return byHand.own(node);
+    }
+
+    @Override
+    public Optional<Subscription> subscribe(NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+        if (closed || !CommandPolicy.permits(mode, command)) {
+            throw new CommandRefusedException(command, mode);
+        }
+        options.listener()
+                .sendingAll(
+                        List.of(ExchangeListener.Exchange.look(exchanges.incrementAndGet(), mode, server, command)));
+        return Optional.of(Subscription.begin(options, server, command, heard));
+    }
+
+    /** {@inheritDoc} Its commands are marked. */
+    @Override
+    public ClusterGateway watcher() {
+        return new Face(CommandPolicy::permitsLook, true, looking);
+    }
+
+    /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
+    @Override
+    public ClusterGateway carryingOut() {
+        return new Face(CommandPolicy::permitsStep, false, direct);
+    }
+
+    /** For a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
+    public ClusterGateway onKeys() {
+        return new Face(CommandPolicy::permitsOnKey, false, direct);
+    }
+
+    /**
+     * For a command that a person typed, by {@link Verdict}. It has a connection of its own at each node, so that it delays nothing else. Logs keep the size
+     * of its reply, not the reply.
+     *
+     * @param traits of a command, as the server's own table gives them
+     * @return closing it ends the command, and nothing else
+     */
+    public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
+        return new TypedFace(traits, new SingleUseTransport(options, typedPatience));
+    }
+
+    /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
+    @Override
+    public long download(NodeAddress node, OutputStream sink) throws IOException {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(SYNC, mode);
+        }
+        return downloadOnRequest(node, sink);
+    }
+
+    @Override
+    public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
+        NodeAddress reachable = routes.reachable(node);
+        List<ExchangeListener.Exchange> exchange =
+                List.of(new ExchangeListener.Exchange(exchanges.incrementAndGet(), mode, reachable, SYNC, false, true));
+        options.listener().sendingAll(exchange);
+        try {
+            long size = new RdbDownload(options, reachable).to(sink);
+            options.listener().answeredAll(exchange, List.of(OK));
+            return size;
+        } catch (IOException e) {
+            options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
+            throw e;
+        }
+    }
+
+    @Override
+    public NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(CommandFeed.MONITOR, mode);
+        }
+        NodeAddress reachable = routes.reachable(node);
+        List<ExchangeListener.Exchange> exchange = List.of(new ExchangeListener.Exchange(
+                exchanges.incrementAndGet(), mode, reachable, CommandFeed.MONITOR, false, true));
+        options.listener().sendingAll(exchange);
+        NodeReply reply;
+        try {
+            reply = CommandFeed.of(options, reachable, most, taker);
+        } catch (IOException e) {
+            reply = FailureText.reply(e);
+        }
+        options.listener().answeredAll(exchange, List.of(reply));
+        return reply;
+    }
+
+    /** {@inheritDoc} Recorded as one command, for there are millions. */
+    @Override
+    public KeyWriter writer(NodeAddress node) throws IOException {
+        NodeAddress reachable = routes.reachable(node);
+        ConnectionMode now = mode;
+        if (!CommandPolicy.permitsStep(now, SlotRelay.COPY)) {
+            throw new CommandRefusedException(SlotRelay.COPY, now);
+        }
+        List<ExchangeListener.Exchange> exchange = List.of(new ExchangeListener.Exchange(
+                exchanges.incrementAndGet(), now, reachable, SlotRelay.COPY, false, true));
+        options.listener().sendingAll(exchange);
+        try {
+            DirectSocket socket = DirectSocket.open(options, reachable);
+            long usual = options.limits().commandTimeout().toMillis();
+            socket.patience(Math.max(usual, WRITE_PATIENCE_MILLIS));
+            options.listener().answeredAll(exchange, List.of(OK));
+            return socket;
+        } catch (IOException e) {
+            options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
+            throw e;
+        }
+    }
+
+    /**
+     * A connection for a migration, which passes on all commands of the source. The caller says which of its commands the logs get.
+     *
+     * @param server where it is reached
+     */
+    public ServerConnection forMigration(NodeAddress server, NodeCommand purpose) throws IOException {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(purpose, mode);
+        }
+        Consumer<NodeCommand> log = command -> options.listener()
+                .sendingAll(List.of(new ExchangeListener.Exchange(
+                        exchanges.incrementAndGet(),
+                        mode,
+                        server,
+                        command,
+                        false,
+                        !CommandPolicy.changesNothing(command))));
+        log.accept(purpose);
+        return new ServerConnection(options, server, log);
+    }
+
+    /** How commands get to a node, with the answers in order; never fails. */
+    private interface Way {
+        CompletionStage<List<NodeReply>> send();
+    }
+
+    private CompletionStage<List<NodeReply>> exchange(
+            NodeAddress node, List<NodeCommand> commands, ConnectionMode now, Face face, Way way) {
+        if (closed) {
+            return CompletableFuture.failedFuture(new IllegalStateException("The gateway was closed"));
+        }
+        List<ExchangeListener.Exchange> all = new ArrayList<>(commands.size());
+        for (NodeCommand command : commands) {
+            all.add(new ExchangeListener.Exchange(
+                    exchanges.incrementAndGet(), now, node, command, face.watching, face.changes(now, command)));
+        }
+        try {
+            options.listener().sendingAll(all);
+        } catch (IllegalStateException notRecorded) {
+            return CompletableFuture.failedFuture(notRecorded);
+        }
+        count.sending(commands);
+        return way.send().thenApply(answers -> {
+            count.answered(node, commands, answers.size());
+            List<NodeReply> replies = MaskedReplies.of(answers, commands);
+            List<NodeReply> told = new ArrayList<>(replies);
+            told.replaceAll(face::kept);
+            while (told.size() < all.size()) {
+                told.add(NOT_SENT);
+            }
+            options.listener().answeredAll(all, told);
+            return replies;
+        });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        direct.close();
+        looking.close();
+        options.tunnel().close();
+    }
+
+    /** The same servers, for a purpose of its own. */
+    private class Face implements ClusterGateway {
+        private final BiPredicate<ConnectionMode, NodeCommand> policy;
+        private final boolean watching;
+        private final Transport transport;
+
+        Face(BiPredicate<ConnectionMode, NodeCommand> policy, boolean watching, Transport transport) {
+            this.policy = policy;
+            this.watching = watching;
+            this.transport = transport;
+        }
+
+        @Override
+        public ConnectionMode mode() {
+            return ServerGateway.this.mode();
+        }
+
+        @Override
+        public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+            return sendAll(node, List.of(command)).thenApply(replies -> replies.get(0));
+        }
+
+        @Override
+        public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+            NodeAddress there = reachable(node);
+            return permitted(there, commands, () -> transport.send(there, commands));
+        }
+
+        @Override
+        public CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
+            NodeAddress there = reachable(node);
+            return permitted(there, ClusterGateway.flat(groups), () -> direct.sendInTurn(there, groups));
+        }
+
+        @Override
+        public CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
+            return policy.test(mode, SlotRelay.COPY)
+                    ? direct.canRelay(reachable(source), reachable(target))
+                    : CompletableFuture.completedStage(false);
+        }
+
+        /** Recorded as what the servers carry out: first the target, then the source. */
+        @Override
+        public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
+            SlotRelay there =
+                    new SlotRelay(reachable(relay.source()), reachable(relay.target()), relay.owner(), relay.loads());
+            return permitted(
+                    there.target(),
+                    there.atTarget(),
+                    () -> permitted(
+                                    there.source(),
+                                    there.atSource(),
+                                    () -> direct.relay(there).thenApply(SlotRelay::twice))
+                            .thenApply(SlotRelay::once));
+        }
+
+        @Override
+        public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
+            NodeAddress there = reachable(node);
+            return permitted(there, List.of(question), () -> direct.aside(there, question))
+                    .thenApply(List::getFirst);
+        }
+
+        @Override
+        public OwnCommands own(NodeAddress node) {
+            return count.of(reachable(node));
+        }
+
+        @Override
+        public void heard(NodeAddress node, ClusterTopology view, Set<String> histories) {
+            trust.heard(reachable(node), view, histories, routes);
+        }
+
+        @Override
+        public void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
+            trust.guessed(addresses, areLikely);
+        }
+
+        private NodeAddress reachable(NodeAddress node) {
+            return watching ? node : routes.reachable(node);
+        }
+
+        private CompletionStage<List<NodeReply>> permitted(NodeAddress there, List<NodeCommand> commands, Way way) {
+            ConnectionMode now = mode;
+            for (NodeCommand command : commands) {
+                if (!policy.test(now, command)) {
+                    return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
+                }
+            }
+            return exchange(there, commands, now, this, way);
+        }
+
+        boolean changes(ConnectionMode now, NodeCommand command) {
+            boolean isLook = watching && command.name().equals("SELECT");
+            return !isLook && !CommandPolicy.changesNothing(command);
+        }
+
+        /** What logs get of a reply. */
+        NodeReply kept(NodeReply reply) {
+            return reply;
+        }
+
+        @Override
+        public void close() {
+            ServerGateway.this.close();
+        }
+    }
+
+    private final class TypedFace extends Face {
+        private final Function<NodeCommand, Set<String>> traits;
+        private final Transport own;
+
+        TypedFace(Function<NodeCommand, Set<String>> traits, Transport own) {
+            super(
+                    (now, command) ->
+                            Verdict.of(now, command, traits.apply(command)).isPermitted(),
+                    false,
+                    own);
+            this.traits = traits;
+            this.own = own;
+        }
+
+        @Override
+        boolean changes(ConnectionMode now, NodeCommand command) {
+            return Verdict.of(now, command, traits.apply(command)) != Verdict.SEND;
+        }
+
+        @Override
+        NodeReply kept(NodeReply reply) {
+            return reply instanceof NodeReply.Text text && !text.equals(OK)
+                    ? NodeReply.Text.of("(" + text.bytes().length + " bytes)")
+                    : reply;
+        }
+
+        @Override
+        public void close() {
+            own.close();
+        }
+    }
+}

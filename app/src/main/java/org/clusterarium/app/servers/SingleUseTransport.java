@@ -1,0 +1,67 @@
+package org.clusterarium.app.servers;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** A new connection each time, for commands that may take long. Closing ends what still waits, and nothing leaves any more. */
+final class SingleUseTransport implements Transport {
+    private final GatewayOptions options;
+    private final Duration patience;
+    private final Set<DirectSocket> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    /** @param patience for each reply */
+    SingleUseTransport(GatewayOptions options, Duration patience) {
+        this.options = options;
+        this.patience = patience;
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
+        CompletableFuture<List<NodeReply>> answer = new CompletableFuture<>();
+        Thread.ofVirtual().name("typed").start(() -> answer.complete(exchange(node, commands)));
+        return answer;
+    }
+
+    /** The same for a thread that may wait. */
+    List<NodeReply> exchange(NodeAddress node, List<NodeCommand> commands) {
+        List<NodeReply> replies = new ArrayList<>();
+        try (DirectSocket socket = DirectSocket.open(options, node)) {
+            open.add(socket);
+            if (closed) {
+                throw new IOException("closed");
+            }
+            socket.patience(patience.toMillis());
+            socket.write(commands);
+            for (NodeCommand command : commands) {
+                replies.add(socket.reply(ReplyBound.of(command)));
+            }
+            open.remove(socket);
+        } catch (IOException | RuntimeException failure) {
+            NodeReply lost = FailureText.reply(failure);
+            while (replies.size() < commands.size()) {
+                replies.add(lost);
+            }
+        }
+        return replies;
+    }
+
+    /** Each connection ends with its reply. */
+    @Override
+    public void hangUp(NodeAddress node) {}
+
+    @Override
+    public void close() {
+        closed = true;
+        open.forEach(DirectSocket::close);
+    }
+}

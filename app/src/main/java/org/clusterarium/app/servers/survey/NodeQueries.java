@@ -1,0 +1,127 @@
+package org.clusterarium.app.servers.survey;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+import org.clusterarium.app.servers.DatabaseCommands;
+import org.clusterarium.app.servers.ExchangeListener;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks nodes many things, a few at a time; a listener hears the result of each question. Where the user may not ask the first one, the others stay
+ * unasked: the server notes each refusal in its ACL log, and counts it.
+ */
+final class NodeQueries implements ClusterGateway {
+    /** Few enough that clients of the server hardly wait behind them, and that the poller still finds room at the gateway. */
+    private static final int AT_ONCE = 128;
+
+    private final ClusterGateway gateway;
+    private final ExchangeListener ears;
+    private final RequestPace pace;
+    private final IntConsumer asking;
+
+    /** @param gateway is not closed by this */
+    NodeQueries(ClusterGateway gateway, ExchangeListener ears) {
+        this(gateway, ears, RequestPace.FREE);
+    }
+
+    /** The same, never faster than a pace. */
+    NodeQueries(ClusterGateway gateway, ExchangeListener ears, RequestPace pace) {
+        this(gateway, ears, pace, questions -> {});
+    }
+
+    /** @param asking hears how many questions leave next, and may end the work by an exception */
+    NodeQueries(ClusterGateway gateway, ExchangeListener ears, RequestPace pace, IntConsumer asking) {
+        this.gateway = gateway;
+        this.ears = ears;
+        this.pace = pace;
+        this.asking = asking;
+    }
+
+    /** Blocks. The replies in order; fewer than questions if the node falls silent meanwhile, or this user may not ask. */
+    List<NodeReply> ask(NodeAddress node, List<NodeCommand> questions) {
+        return inGroups(questions, group -> {
+            List<CompletableFuture<NodeReply>> underWay = group.stream()
+                    .map(question -> send(node, question).toCompletableFuture())
+                    .toList();
+            return underWay.stream().map(CompletableFuture::join);
+        });
+    }
+
+    /** The same in a database other than the first; each group leaves in one piece. */
+    List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
+        return inGroups(
+                questions,
+                group -> DatabaseCommands.send(this, node, database, group).toCompletableFuture().join().stream());
+    }
+
+    /** @param answers to a group; none is asked for after one that did not come */
+    private List<NodeReply> inGroups(
+            List<NodeCommand> questions, Function<List<NodeCommand>, Stream<NodeReply>> answers) {
+        List<NodeReply> replies = new ArrayList<>();
+        int atOnce = Math.min(AT_ONCE, pace.atOnce());
+        while (replies.size() < questions.size()) {
+            int from = replies.size();
+            int to = from == 0 ? 1 : Math.min(questions.size(), from + atOnce);
+            List<NodeCommand> group = questions.subList(from, to);
+            pace.await(group.size());
+            asking.accept(group.size());
+            for (Iterator<NodeReply> told = answers.apply(group).iterator(); told.hasNext(); ) {
+                NodeReply reply = told.next();
+                if (!reply.answered()) {
+                    return replies;
+                }
+                replies.add(reply);
+                if (reply instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
+                    return replies;
+                }
+            }
+        }
+        return replies;
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return gateway.mode();
+    }
+
+    @Override
+    public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+        ExchangeListener.Exchange exchange = ExchangeListener.Exchange.look(0, gateway.mode(), node, command);
+        return gateway.send(node, command).thenApply(reply -> {
+            ears.answeredAll(List.of(exchange), List.of(reply));
+            return reply;
+        });
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+        return gateway.sendAll(node, commands).thenApply(replies -> {
+            ears.answeredAll(
+                    commands.stream()
+                            .map(command -> ExchangeListener.Exchange.look(0, gateway.mode(), node, command))
+                            .toList(),
+                    replies);
+            return replies;
+        });
+    }
+
+    @Override
+    public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
+        return gateway.askAside(node, question);
+    }
+
+    @Override
+    public void close() {
+        // the connections belong to the session
+    }
+}

@@ -1,0 +1,53 @@
+package org.clusterarium.model.check;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** What works, but is seldom meant so on servers that matter: advice for their operators, not for labs. */
+public final class BestPracticeCheck {
+    /** From this many times an equal share on, a master has too many slots. */
+    private static final double UNEVEN = 1.1;
+
+    private BestPracticeCheck() {}
+
+    /** Notes about settings and shares; empty where the configuration was not asked. */
+    public static List<Finding> check(ClusterObservation observation) {
+        ClusterTopology merged = MergedView.of(observation.views());
+        List<Finding> findings = new ArrayList<>();
+        List<ClusterNode> masters = merged.masters().stream()
+                .filter(master -> !master.slots().isEmpty())
+                .toList();
+        if (!masters.isEmpty()) {
+            int share = merged.assignedSlots().size() / masters.size();
+            masters.stream()
+                    .max(Comparator.comparing(master -> master.slots().size()))
+                    .filter(master -> master.slots().size() > share * UNEVEN)
+                    .ifPresent(master -> findings.add(
+                            new Finding.SlotsUneven(master.id(), master.slots().size(), share)));
+        }
+        // where Sentinels watch, they are told of it by a check of their own
+        List<NodeId> forgetful = having(observation, ConfigurationCheck::keepsNothing);
+        if (merged.has(Capability.BUS) && !forgetful.isEmpty()) {
+            findings.add(new Finding.NothingSaved(forgetful));
+        }
+        List<NodeId> unlimited = having(observation, settings -> "0".equals(settings.get("maxmemory")));
+        if (!unlimited.isEmpty()) {
+            findings.add(new Finding.NoMemoryLimit(unlimited));
+        }
+        return findings;
+    }
+
+    private static List<NodeId> having(ClusterObservation observation, Predicate<Map<String, String>> settings) {
+        return observation.configuration().entrySet().stream()
+                .filter(node -> settings.test(node.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package org.clusterarium.model.check;
+
+import java.util.List;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.SentinelReports;
+
+/** Whether nothing is missing in a deployment: every node answers, everything is served, every replica follows its master. */
+public final class Completeness {
+    private Completeness() {}
+
+    public static boolean isWhole(DeploymentSnapshot snapshot) {
+        return snapshot.health().ok()
+                && isServed(snapshot)
+                && snapshot.topology().nodes().stream().allMatch(node -> isWell(node, snapshot));
+    }
+
+    /** Whether every slot is served, or every group of servers has one master that all Sentinels name. */
+    static boolean isServed(DeploymentSnapshot snapshot) {
+        if (snapshot.topology().has(Capability.SLOTS)) {
+            return snapshot.health().coveredSlots().size() == HashSlot.COUNT;
+        }
+        List<String> names = snapshot.sentinels().masterNames();
+        // an old master that comes back calls itself one until the Sentinels lead it
+        return snapshot.topology().masters().size() == Math.max(1, names.size())
+                && names.stream().allMatch(name -> isAgreed(snapshot, name));
+    }
+
+    private static boolean isAgreed(DeploymentSnapshot snapshot, String name) {
+        List<SentinelReports.Opinion> opinions = snapshot.sentinels().opinions(name);
+        return opinions.stream()
+                        .map(one -> one.master().instance().address().hostAndPort())
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    private static boolean isWell(ClusterNode node, DeploymentSnapshot snapshot) {
+        NodeStatus status = snapshot.nodes().get(node.id());
+        return status != null
+                && status.reachable()
+                && status.process() != ProcessState.PAUSED
+                && (node.isMaster() || status.masterLinkUp());
+    }
+}

@@ -1,0 +1,167 @@
+package org.clusterarium.model.observe;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
+
+/**
+ * Concludes from two snapshots of servers of others what happened between them: which servers stopped answering, are suspected or failed, and which replicas took over.
+ * Labs tell such things themselves, and more exactly.
+ */
+public final class ChangeDetector {
+    private final DeploymentSnapshot before;
+    private final DeploymentSnapshot now;
+    private final List<TraceEvent> events = new ArrayList<>();
+
+    private ChangeDetector(DeploymentSnapshot before, DeploymentSnapshot now) {
+        this.before = before;
+        this.now = now;
+    }
+
+    /** What happened, at the time of the later snapshot; nothing if there was none before. */
+    public static List<TraceEvent> between(DeploymentSnapshot before, DeploymentSnapshot now) {
+        ChangeDetector witness = new ChangeDetector(before, now);
+        if (!before.topology().nodes().isEmpty()) {
+            witness.noteAnswers();
+            now.views().forEach(witness::noteBeliefs);
+            witness.noteClusterState();
+            witness.noteRoles();
+        }
+        return witness.events;
+    }
+
+    /** Nodes of a lab tell everything themselves, but for the roles that Sentinels and persons give them. */
+    public static List<TraceEvent> inLab(DeploymentSnapshot before, DeploymentSnapshot now) {
+        ChangeDetector witness = new ChangeDetector(before, now);
+        if (!now.topology().has(Capability.BUS)) {
+            witness.noteRoles();
+        }
+        return witness.events;
+    }
+
+    private void noteAnswers() {
+        for (NodeStatus status : now.nodes().values()) {
+            NodeStatus earlier = before.nodes().get(status.id());
+            if (earlier != null && answers(before, status.id()) != answers(now, status.id())) {
+                events.add(new TraceEvent.Answering(now.timeMicros(), status.id(), status.reachable()));
+            }
+        }
+    }
+
+    private void noteBeliefs(NodeId observer, ClusterTopology view) {
+        ClusterTopology earlier = before.views().get(observer);
+        if (earlier == null || earlier.equals(view)) {
+            return;
+        }
+        Map<NodeId, ClusterNode> known = earlier.byId();
+        // only masters with slots vote, and one that was replaced has none any more
+        int needed = (int) now.topology().masters().stream()
+                                .filter(master -> !master.slots().isEmpty())
+                                .count()
+                        / 2
+                + 1;
+        for (ClusterNode node : view.nodes()) {
+            Optional<ClusterNode> last = Optional.ofNullable(known.get(node.id()));
+            boolean wasSuspected = last.filter(one -> one.has(NodeFlag.PFAIL)).isPresent();
+            boolean hadFailed = last.filter(one -> one.has(NodeFlag.FAIL)).isPresent();
+            boolean hasFailed = node.has(NodeFlag.FAIL);
+            if (last.isPresent() && hasFailed != hadFailed) {
+                events.add(new TraceEvent.Failed(
+                        now.timeMicros(), node.id(), observer, hasFailed, hasFailed ? needed : 0, needed));
+            } else if (last.isPresent() && !hasFailed && node.has(NodeFlag.PFAIL) != wasSuspected) {
+                events.add(new TraceEvent.Suspected(now.timeMicros(), node.id(), observer, !wasSuspected));
+            }
+        }
+    }
+
+    private void noteClusterState() {
+        for (NodeStatus status : now.nodes().values()) {
+            boolean refuses = refuses(now, status.id());
+            if (status.reachable() && refuses != refuses(before, status.id())) {
+                events.add(new TraceEvent.ClusterStateChanged(now.timeMicros(), status.id(), !refuses));
+            }
+        }
+    }
+
+    /** A master that answers, and whose slots are not served all the same, says {@code cluster_state:fail}. */
+    private static boolean refuses(DeploymentSnapshot snapshot, NodeId master) {
+        NodeStatus status = snapshot.nodes().get(master);
+        return status != null
+                && status.reachable()
+                && snapshot.topology()
+                        .node(master)
+                        .filter(one -> !one.has(NodeFlag.PFAIL) && !one.has(NodeFlag.FAIL))
+                        .filter(one -> !one.slots().isEmpty())
+                        .filter(one -> one.slots()
+                                .and(snapshot.health().coveredSlots())
+                                .isEmpty())
+                        .isPresent();
+    }
+
+    /** Sentinels list a dead master as a replica of the new one at once. It is one when it is back. */
+    private void noteRoles() {
+        Map<NodeId, ClusterNode> known = before.topology().byId();
+        // a replica follows a new master after that has become one, though one look shows both
+        List<TraceEvent> followers = new ArrayList<>();
+        for (ClusterNode node : now.topology().nodes()) {
+            ClusterNode earlier = known.get(node.id());
+            if (earlier == null) {
+                continue;
+            }
+            if (earlier.masterId().isPresent() && now.topology().isServing(node)) {
+                if (isBackBeside(earlier.masterId().get(), node.id())) {
+                    continue;
+                }
+                events.add(new TraceEvent.Promoted(
+                        now.timeMicros(), node.id(), earlier.masterId().get(), node.configEpoch()));
+            } else if (answers(now, node.id())) {
+                masterOf(now, node)
+                        .filter(master -> !answers(before, node.id())
+                                || !masterOf(before, earlier).equals(Optional.of(master)))
+                        .ifPresent(master ->
+                                followers.add(new TraceEvent.BecameReplica(now.timeMicros(), node.id(), master)));
+            }
+        }
+        events.addAll(followers);
+    }
+
+    /** In a cluster, a master without slots knows first that it has become a replica. The others hear of it with its next ping. */
+    private static Optional<NodeId> masterOf(DeploymentSnapshot snapshot, ClusterNode node) {
+        return node.masterId()
+                .or(() -> Optional.ofNullable(snapshot.views().get(node.id()))
+                        .filter(own -> own.has(Capability.BUS) && node.slots().isEmpty())
+                        .flatMap(own -> own.node(node.id()))
+                        .flatMap(ClusterNode::masterId));
+    }
+
+    /** A master that was away and comes back as one has replaced no other: its successor is a master still, until Sentinels make it follow. */
+    private boolean isBackBeside(NodeId successor, NodeId node) {
+        return !answers(before, node)
+                && answers(now, successor)
+                && now.topology()
+                        .node(successor)
+                        .filter(now.topology()::isServing)
+                        .isPresent();
+    }
+
+    /** A node that was not asked yet, right after connecting, counts as one that answers unless others suspect it. */
+    private static boolean answers(DeploymentSnapshot snapshot, NodeId node) {
+        NodeStatus status = snapshot.nodes().get(node);
+        boolean isNew = status != null
+                && status.asOfMicros() == 0
+                && snapshot.topology()
+                        .node(node)
+                        .filter(one -> one.has(NodeFlag.PFAIL) || one.has(NodeFlag.FAIL))
+                        .isEmpty();
+        return status == null || status.reachable() || isNew;
+    }
+}

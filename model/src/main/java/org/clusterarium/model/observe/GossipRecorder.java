@@ -1,0 +1,41 @@
+package org.clusterarium.model.observe;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.GossipInference;
+import org.clusterarium.model.trace.RecordedTimeline;
+
+/** Writes the bus messages that can be concluded from the answers of each poll into the timeline of a cluster whose bus is not observed. */
+public final class GossipRecorder {
+    private final GossipInference inference = new GossipInference();
+    private final RecordedTimeline timeline;
+    private final Function<NodeId, List<BusLink>> links;
+
+    /** @param links the bus connections that a node told last */
+    public GossipRecorder(RecordedTimeline timeline, Function<NodeId, List<BusLink>> links) {
+        this.timeline = timeline;
+        this.links = links;
+    }
+
+    /** Hands the answers on as they are. One thread at a time. */
+    public List<NodeObservation> note(List<NodeObservation> answers) {
+        List<GossipInference.Testimony> poll = new ArrayList<>();
+        for (NodeObservation answer : answers) {
+            if (answer.shape().has(Capability.BUS)) {
+                answer.id()
+                        .ifPresent(id -> poll.add(new GossipInference.Testimony(
+                                id,
+                                answer.viewMicros(),
+                                answer.view(),
+                                answer.cluster().messagesSent(),
+                                links.apply(id))));
+            }
+        }
+        inference.conclude(poll).forEach(timeline::append);
+        return answers;
+    }
+}

@@ -1,0 +1,326 @@
+package org.clusterarium.model.trace;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.topology.Voters;
+import org.clusterarium.model.trace.TraceEvent.Answering;
+import org.clusterarium.model.trace.TraceEvent.BecameReplica;
+import org.clusterarium.model.trace.TraceEvent.ClusterStateChanged;
+import org.clusterarium.model.trace.TraceEvent.CoverageChanged;
+import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
+import org.clusterarium.model.trace.TraceEvent.ElectionStarted;
+import org.clusterarium.model.trace.TraceEvent.Failed;
+import org.clusterarium.model.trace.TraceEvent.FaultInjected;
+import org.clusterarium.model.trace.TraceEvent.ProcessChanged;
+import org.clusterarium.model.trace.TraceEvent.Promoted;
+import org.clusterarium.model.trace.TraceEvent.Suspected;
+import org.clusterarium.model.trace.TraceEvent.Synchronised;
+import org.clusterarium.model.trace.TraceEvent.VoteCounted;
+import org.clusterarium.model.trace.TraceEvent.VoteGranted;
+
+/** Turns events in order of time into a {@link FailoverStory}: remembers what was told, so that each thing is told once. */
+final class StoryBuilder {
+    private static final int MILLI_MICROS = 1_000;
+
+    private final long start;
+    private final DeploymentSnapshot before;
+    private final int coveredBefore;
+    private final Map<NodeId, NodeId> shardOf = new LinkedHashMap<>();
+    private final Map<NodeId, SlotSet> slotsOfMaster = new LinkedHashMap<>();
+    private final Map<NodeId, Optional<NodeId>> shards = new LinkedHashMap<>();
+    private final List<StoryStep> steps = new ArrayList<>();
+    private final Set<Object> told = new HashSet<>();
+    private final Set<VoteGranted> counted = new HashSet<>();
+    private final Map<NodeId, VoteCounted> votes = new LinkedHashMap<>();
+    private final Map<NodeId, Integer> voters = new LinkedHashMap<>();
+    private final Set<NodeId> failed = new LinkedHashSet<>();
+    private final Set<NodeId> callingItDown = new LinkedHashSet<>();
+    private final AbsentNodes absent = new AbsentNodes();
+    private int covered;
+    private boolean hasReturned;
+
+    /** @param before the deployment just before the story begins */
+    StoryBuilder(long start, DeploymentSnapshot before) {
+        this.start = start;
+        this.before = before;
+        coveredBefore = before.health().coveredSlots().size();
+        covered = coveredBefore;
+        for (ClusterNode node : before.topology().nodes()) {
+            shardOf.put(node.id(), node.masterId().orElse(node.id()));
+            if (before.topology().isVoting(node)) {
+                slotsOfMaster.put(node.id(), node.slots());
+            }
+        }
+    }
+
+    /** Looks ahead: a vote that some candidate counted is told when it was counted, not when it was granted. */
+    void prepare(List<TraceEvent> events) {
+        for (TraceEvent event : events) {
+            if (event instanceof VoteCounted vote) {
+                counted.add(new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch()));
+            }
+        }
+    }
+
+    void tell(TraceEvent event) {
+        switch (event) {
+            case FaultInjected fault -> tellFault(fault);
+            case ProcessChanged change -> tellProcess(change);
+            case Answering change -> tellAnswering(change);
+            case Suspected suspicion -> tellSuspicion(suspicion);
+            case Failed verdict -> tellVerdict(verdict);
+            case ClusterStateChanged change -> tellClusterState(change);
+            case CoverageChanged change -> tellCoverage(change);
+            case BecameReplica change -> tellReplica(change);
+            case Synchronised synchronised -> tellSynchronised(synchronised);
+            default -> tellElection(event);
+        }
+        if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {
+            tellWhoIsLeft(event);
+        }
+        tellReturn(event.timeMicros());
+    }
+
+    FailoverStory story() {
+        return new FailoverStory(start, steps);
+    }
+
+    private void tellFault(FaultInjected event) {
+        Fault fault = event.fault();
+        boolean breaks = fault.heals().isPresent();
+        add(new StoryStepBuilder(breaks ? StoryKind.FAULT : StoryKind.REPAIR, event).fault(fault));
+        boolean isKilled = fault instanceof Fault.OfProcesses process && process.change() == Fault.Change.KILL;
+        if (breaks && fault instanceof Fault.OfNode ofNode) {
+            hit(ofNode.node(), isKilled);
+        } else if (breaks) {
+            for (HostStatus status : before.hosts()) {
+                status.nodes().stream()
+                        .filter(node -> fault.isFor(status.host().name(), node))
+                        .forEach(node -> hit(node, isKilled));
+            }
+        }
+    }
+
+    private void tellProcess(ProcessChanged change) {
+        switch (change.state()) {
+            case KILLED -> hit(change.node(), true);
+            case PAUSED -> hit(change.node(), false);
+            case RUNNING -> absent.running(change.node());
+            case UNKNOWN -> {}
+        }
+    }
+
+    private void tellAnswering(Answering event) {
+        if (event.answers()) {
+            absent.running(event.node());
+        } else {
+            hit(event.node(), false);
+        }
+        add(new StoryStepBuilder(event.answers() ? StoryKind.ANSWERS : StoryKind.SILENT, event).subject(event.node()));
+    }
+
+    /** Why nothing will happen, if it is so. Hosts that are cut off may be the majority themselves: of them nothing is said. */
+    private void tellWhoIsLeft(TraceEvent event) {
+        if (event instanceof FaultInjected injected && !(injected.fault() instanceof Fault.OfProcesses)) {
+            return;
+        }
+        int all = slotsOfMaster.size();
+        int living = 0;
+        for (NodeId shard : slotsOfMaster.keySet()) {
+            NodeId master = shards.getOrDefault(shard, Optional.empty()).orElse(shard);
+            if (!absent.isAway(master)) {
+                living++;
+            } else if (shardOf.entrySet().stream()
+                    .noneMatch(one -> one.getValue().equals(shard) && !absent.isAway(one.getKey()))) {
+                addOnce(
+                        List.of(StoryKind.NO_REPLICA, master),
+                        new StoryStepBuilder(StoryKind.NO_REPLICA, event).subject(master));
+            }
+        }
+        Voters voters = new Voters(all, living);
+        if (all > 1 && !voters.hasMajority()) {
+            // several may be missed in the same look
+            steps.removeIf(step -> step.kind() == StoryKind.NO_MAJORITY
+                    && step.timeMicros() == event.timeMicros()
+                    && step.count() != voters.living());
+            addOnce(
+                    List.of(StoryKind.NO_MAJORITY, living),
+                    new StoryStepBuilder(StoryKind.NO_MAJORITY, event).count(living, voters.needed()));
+        }
+    }
+
+    private void hit(NodeId node, boolean killed) {
+        boolean replica = !shardOf.getOrDefault(node, node).equals(node);
+        absent.hit(node, killed && replica);
+        concerns(node);
+    }
+
+    /** A shard has a story of its own once something befalls its master. */
+    private void concerns(NodeId master) {
+        if (slotsOfMaster.containsKey(master)) {
+            shards.putIfAbsent(master, Optional.empty());
+        }
+    }
+
+    private void tellSuspicion(Suspected event) {
+        StoryStepBuilder line = new StoryStepBuilder(
+                        event.suspected() ? StoryKind.PFAIL : StoryKind.PFAIL_CLEARED, event)
+                .subject(event.subject())
+                .actor(event.by());
+        boolean suspectedBefore = told.contains(List.of(StoryKind.PFAIL, event.subject()));
+        if (event.suspected() || (suspectedBefore && !told.contains(List.of(StoryKind.FAIL_AGREED, event.subject())))) {
+            addOnce(List.of(line.kind(), event.subject()), line);
+        }
+    }
+
+    private void tellVerdict(Failed event) {
+        StoryStepBuilder line = new StoryStepBuilder(
+                        event.failed() ? StoryKind.FAIL_AGREED : StoryKind.FAIL_CLEARED, event)
+                .subject(event.subject())
+                .actor(event.by())
+                .count(event.reports(), event.needed());
+        if (event.failed()) {
+            failed.add(event.subject());
+            concerns(event.subject());
+            addOnce(List.of(line.kind(), event.subject()), line);
+        } else if (failed.contains(event.subject())) {
+            addOnce(List.of(line.kind(), event.subject()), line);
+        }
+    }
+
+    private void tellClusterState(ClusterStateChanged event) {
+        if (!event.ok()) {
+            callingItDown.add(event.observer());
+            addOnce(
+                    StoryKind.CLUSTER_DOWN,
+                    new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
+                            .actor(event.observer())
+                            .count(slotsOfTheFailed(), 0));
+        } else if (callingItDown.remove(event.observer()) && callingItDown.isEmpty()) {
+            addOnce(StoryKind.CLUSTER_UP, new StoryStepBuilder(StoryKind.CLUSTER_UP, event).actor(event.observer()));
+        }
+    }
+
+    /** Slots whose master has failed and was not replaced yet. */
+    private int slotsOfTheFailed() {
+        return slotsOfMaster.entrySet().stream()
+                .filter(master -> failed.contains(master.getKey())
+                        && shards.getOrDefault(master.getKey(), Optional.empty())
+                                .isEmpty())
+                .mapToInt(master -> master.getValue().size())
+                .sum();
+    }
+
+    private void tellCoverage(CoverageChanged event) {
+        if (event.coveredSlots() < covered) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
+        } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
+        }
+        covered = event.coveredSlots();
+    }
+
+    private void tellElection(TraceEvent event) {
+        if (event instanceof ElectionScheduled scheduled) {
+            add(new StoryStepBuilder(StoryKind.ELECTION_SCHEDULED, event)
+                    .actor(scheduled.candidate())
+                    .count(scheduled.rank(), 0)
+                    .duration(scheduled.delayMillis() * MILLI_MICROS));
+        } else if (event instanceof ElectionStarted started) {
+            addOnce(
+                    List.of(StoryKind.ELECTION_STARTED, started.candidate(), started.epoch()),
+                    new StoryStepBuilder(StoryKind.ELECTION_STARTED, event)
+                            .actor(started.candidate())
+                            .epoch(started.epoch()));
+        } else if (event instanceof VoteCounted vote) {
+            votes.put(vote.candidate(), vote);
+            tellVote(event, vote.candidate(), vote.voter(), vote.votes(), vote.needed(), vote.epoch());
+        } else if (event instanceof VoteGranted vote && !counted.contains(timeless(vote))) {
+            int count = voters.merge(vote.candidate(), 1, Integer::sum);
+            tellVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
+        } else if (event instanceof Promoted promoted) {
+            tellPromotion(promoted);
+        }
+    }
+
+    private void tellVote(TraceEvent event, NodeId candidate, NodeId voter, int count, int needed, long epoch) {
+        addOnce(
+                List.of(StoryKind.VOTE, candidate, voter, epoch),
+                new StoryStepBuilder(StoryKind.VOTE, event)
+                        .subject(voter)
+                        .actor(candidate)
+                        .count(count, needed)
+                        .epoch(epoch));
+    }
+
+    private void tellPromotion(Promoted event) {
+        VoteCounted last = votes.get(event.node());
+        absent.replaced(event.formerMaster());
+        NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
+        shards.put(shard, Optional.of(event.node()));
+        addOnce(
+                List.of(StoryKind.PROMOTED, event.node(), event.epoch()),
+                new StoryStepBuilder(StoryKind.PROMOTED, event)
+                        .subject(event.formerMaster())
+                        .actor(event.node())
+                        .count(last == null ? 0 : last.votes(), last == null ? 0 : last.needed())
+                        .epoch(event.epoch()));
+        shardOf.put(event.node(), shard);
+    }
+
+    /** A replica that comes back to the master it always had is no news beside its return. */
+    private void tellReplica(BecameReplica event) {
+        boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
+                .flatMap(ClusterNode::masterId)
+                .equals(Optional.of(event.master()));
+        if (isKnown && absent.knows(event.node())) {
+            return;
+        }
+        StoryKind kind = absent.knows(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
+        shardOf.put(event.node(), shardOf.getOrDefault(event.master(), event.master()));
+        addOnce(
+                List.of(kind, event.node(), event.master()),
+                new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
+    }
+
+    private void tellSynchronised(Synchronised event) {
+        absent.synchronised(event.replica());
+        add(new StoryStepBuilder(event.full() ? StoryKind.SYNCHRONISED_FULLY : StoryKind.SYNCHRONISED_PARTIALLY, event)
+                .subject(event.master())
+                .actor(event.replica())
+                .duration(event.durationMicros()));
+    }
+
+    private void tellReturn(long now) {
+        if (absent.allReturned() && !hasReturned) {
+            add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
+        }
+        hasReturned = absent.allReturned();
+    }
+
+    private void addOnce(Object key, StoryStepBuilder line) {
+        if (told.add(key)) {
+            add(line);
+        }
+    }
+
+    private void add(StoryStepBuilder line) {
+        steps.add(line.since(start));
+    }
+
+    private static VoteGranted timeless(VoteGranted vote) {
+        return new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch());
+    }
+}

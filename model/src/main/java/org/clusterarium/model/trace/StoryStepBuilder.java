@@ -1,0 +1,77 @@
+package org.clusterarium.model.trace;
+
+import java.util.Optional;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link StoryStep} in the making. */
+final class StoryStepBuilder {
+    private final StoryKind kind;
+    private final long timeMicros;
+    private @Nullable NodeId subject;
+    private @Nullable NodeId actor;
+    private @Nullable Fault fault;
+    private int count;
+    private int needed;
+    private long epoch;
+    private long durationMicros;
+
+    StoryStepBuilder(StoryKind kind, TraceEvent event) {
+        this(kind, event.timeMicros());
+    }
+
+    StoryStepBuilder(StoryKind kind, long timeMicros) {
+        this.kind = kind;
+        this.timeMicros = timeMicros;
+    }
+
+    StoryKind kind() {
+        return kind;
+    }
+
+    StoryStepBuilder subject(NodeId node) {
+        subject = node;
+        return this;
+    }
+
+    StoryStepBuilder actor(NodeId node) {
+        actor = node;
+        return this;
+    }
+
+    StoryStepBuilder fault(Fault cause) {
+        fault = cause;
+        return this;
+    }
+
+    StoryStepBuilder count(int reached, int wanted) {
+        count = reached;
+        needed = wanted;
+        return this;
+    }
+
+    StoryStepBuilder epoch(long number) {
+        epoch = number;
+        return this;
+    }
+
+    StoryStepBuilder duration(long micros) {
+        durationMicros = micros;
+        return this;
+    }
+
+    StoryStep since(long startMicros) {
+        return new StoryStep(
+                kind,
+                timeMicros,
+                timeMicros - startMicros,
+                Optional.ofNullable(subject),
+                Optional.ofNullable(actor),
+                Optional.ofNullable(fault),
+                count,
+                needed,
+                epoch,
+                durationMicros);
+    }
+}
