@@ -4,19 +4,24 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -179,6 +184,77 @@ public final class InstallerMain {
             } catch (NoSuchAlgorithmException e) {
                 throw new IOException(e);
             }
+        }
+    }
+
+    /** The program as a ZIP file that is unpacked anywhere and needs no administrator, as in a classroom. */
+    static final class PortableArchive {
+        private PortableArchive() {}
+
+        /**
+         * Packs a folder. Unpacked by {@code unzip}, programs in it can be run as before.
+         *
+         * @param image becomes the only folder at the top
+         */
+        static void write(Path image, Path archive) throws IOException {
+            List<Path> files;
+            try (Stream<Path> tree = Files.walk(image)) {
+                files = tree.sorted().toList();
+            }
+            Map<String, Object> options = Map.of("create", true, "enablePosixFileAttributes", true);
+            try (FileSystem zip = FileSystems.newFileSystem(archive, options)) {
+                for (Path file : files) {
+                    Path inside = zip.getPath(
+                            image.getFileName().toString(),
+                            image.relativize(file).toString());
+                    if (Files.isDirectory(file)) {
+                        Files.createDirectories(inside);
+                    } else {
+                        Files.copy(file, inside);
+                    }
+                    copyPermissions(file, inside);
+                }
+            }
+        }
+
+        /** Windows has none. */
+        private static void copyPermissions(Path from, Path to) throws IOException {
+            if (Files.getFileAttributeView(from, PosixFileAttributeView.class) != null) {
+                Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+            }
+        }
+    }
+
+    /** A Java runtime with the program in it, the modules that it reads, and no others. */
+    static final class RuntimeImage {
+        /** Looked up as services, so that no module names them: languages of the window, character sets, keys of TLS. */
+        static final List<String> SERVICES = List.of("jdk.localedata", "jdk.charsets", "jdk.crypto.ec");
+
+        private RuntimeImage() {}
+
+        /**
+         * Links the runtime.
+         *
+         * @param modulePath folder with the program's jars, all with descriptors
+         * @param program names of their modules
+         * @param folder does not exist yet
+         */
+        static void link(Path modulePath, Set<String> program, Path folder) throws IOException {
+            List<String> modules = new ArrayList<>(program);
+            modules.addAll(SERVICES);
+            new Tool("jlink")
+                    .run(List.of(
+                            "--module-path",
+                            modulePath.toString(),
+                            "--add-modules",
+                            String.join(",", modules),
+                            "--ignore-signing-information",
+                            "--include-locales=en,zh",
+                            "--strip-java-debug-attributes",
+                            "--no-header-files",
+                            "--no-man-pages",
+                            "--output",
+                            folder.toString()));
         }
     }
 }

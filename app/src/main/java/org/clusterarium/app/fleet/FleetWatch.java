@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.Allowance;
@@ -102,6 +103,33 @@ public final class FleetWatch implements Fleet, AutoCloseable {
             thread.join(Duration.ofSeconds(2));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Keeps a process small that runs for days. The serial collector of JDK 25 lets the old generation grow towards the largest heap before it collects there. With
+     * eight deployments, 360 MB were in use after a quarter of an hour, and 67 MB of them were alive.
+     */
+    static final class HeapTrimmer {
+        private static final long LEAST_GROWTH_BYTES = 32 << 20;
+        /** A collection stops the window for a moment. */
+        private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+        private long aliveBytes;
+        private long trimmedNanos = System.nanoTime();
+
+        /** Collects all garbage if the heap has grown by half since the last time. */
+        void consider() {
+            if (System.nanoTime() - trimmedNanos >= PAUSE_NANOS
+                    && usedBytes() - aliveBytes >= Math.max(LEAST_GROWTH_BYTES, aliveBytes / 2)) {
+                System.gc();
+                aliveBytes = usedBytes();
+                trimmedNanos = System.nanoTime();
+            }
+        }
+
+        private static long usedBytes() {
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
         }
     }
 }

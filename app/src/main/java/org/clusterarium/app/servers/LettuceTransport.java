@@ -9,12 +9,19 @@ import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.AsyncCommand;
+import io.lettuce.core.protocol.CommandHandler;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
 import io.lettuce.core.resource.SocketAddressResolver;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.HashedWheelTimer;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
@@ -34,6 +41,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
 
 /** By lettuce: few threads for any number of nodes that are looked at for hours. */
 final class LettuceTransport implements Transport {
@@ -292,6 +300,48 @@ final class LettuceTransport implements Transport {
         @Override
         public long getTimeout(RedisCommand<?, ?, ?> command) {
             return limits.commandTimeout().toMillis() + WireCommand.ownMillis(command.getType());
+        }
+    }
+
+    /** Stands before lettuce, which keeps all that a server sends, and ends the connection when a reply is longer than its command permits. */
+    static final class BoundedReplies extends ChannelInboundHandlerAdapter {
+        private final CommandHandler commands;
+        private @Nullable RedisCommand<?, ?, ?> answered;
+        private long received;
+
+        private BoundedReplies(CommandHandler commands) {
+            this.commands = commands;
+        }
+
+        /** Puts one into each connection. */
+        static NettyCustomizer customizer() {
+            return new NettyCustomizer() {
+                @Override
+                public void afterChannelInitialized(Channel channel) {
+                    CommandHandler commands = channel.pipeline().get(CommandHandler.class);
+                    String name = channel.pipeline().context(commands).name();
+                    channel.pipeline().addBefore(name, "bounded-replies", new BoundedReplies(commands));
+                }
+            };
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            RedisCommand<?, ?, ?> command = commands.getStack().peek();
+            received = command == answered && message instanceof ByteBuf ? received : 0;
+            answered = command;
+            received += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+            ReplyBound bound = command == null ? ReplyBound.QUESTION : WireCommand.bound(command.getType());
+            int elements = command != null && command.getOutput() instanceof ReplyOutput reply ? reply.elements() : 0;
+            if (received <= bound.bytes() && elements <= bound.elements()) {
+                context.fireChannelRead(message);
+                return;
+            }
+            ReferenceCountUtil.release(message);
+            if (command != null) {
+                command.completeExceptionally(bound.exceeded());
+            }
+            context.close();
         }
     }
 }

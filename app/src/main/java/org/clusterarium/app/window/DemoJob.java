@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.Jobs;
 import org.clusterarium.app.servers.lab.LabSession;
@@ -134,6 +137,51 @@ final class DemoJob {
                 }
                 frames.take((moment.ordinal() + 1) + "-"
                         + moment.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            }
+        }
+    }
+
+    /** Takes pictures of the window into a folder. */
+    static final class FrameWriter {
+        private final WindowHost window;
+        private final Path folder;
+        private final List<Path> written = new ArrayList<>();
+
+        FrameWriter(WindowHost window, Path folder) {
+            this.window = window;
+            this.folder = folder;
+        }
+
+        /** Writes {@code frame-<name>.png} with what the window shows now. */
+        void take(String name) throws IOException {
+            Path file = folder.resolve("frame-" + name + ".png");
+            FramePng.write(window.picture(), file);
+            written.add(file);
+        }
+
+        List<Path> written() {
+            return List.copyOf(written);
+        }
+    }
+
+    /** Waits for something to become true, within a time. */
+    static final class Patience {
+        private static final long STEP_MILLIS = 10;
+
+        private Patience() {}
+
+        /**
+         * Returns as soon as the condition holds.
+         *
+         * @throws DemoFailure if it does not within the time
+         */
+        static void until(String what, Duration atMost, BooleanSupplier condition) throws InterruptedException {
+            long deadline = System.nanoTime() + atMost.toNanos();
+            while (!condition.getAsBoolean()) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new DemoFailure("Waited " + atMost.toSeconds() + " s in vain until " + what);
+                }
+                TimeUnit.MILLISECONDS.sleep(STEP_MILLIS);
             }
         }
     }

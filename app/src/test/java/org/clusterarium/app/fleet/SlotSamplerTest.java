@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.app.fleet.DeploymentRecorder.SlotSampler;
 import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.remote.Connector;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
+import org.clusterarium.app.window.WindowHost.WindowPlace;
 import org.junit.jupiter.api.Test;
 
 class WindowPlaceTest {

@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.node;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
@@ -11,6 +12,7 @@ import org.clusterarium.embeddednode.core.NodeNumbers;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.core.SlotUsage;
+import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.BlockedClients;
 import org.clusterarium.embeddednode.data.command.DebugCommands;
 import org.clusterarium.embeddednode.data.command.KeyspaceEvents;
@@ -183,5 +185,70 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     @Override
     public List<byte[]> keysOf(byte[][] command) {
         return wired(dispatcher).keysOf(command);
+    }
+
+    /**
+     * The way of writes to replicas and the AOF. What is written atomically goes out as one block of MULTI and EXEC, unless it is a single command
+     * (propagatePendingCommands, server.c).
+     */
+    static final class Propagation {
+        private static final byte[][] MULTI = {Arguments.bytes("MULTI")};
+        private static final byte[][] EXEC = {Arguments.bytes("EXEC")};
+
+        private record Write(int db, byte[][] command, boolean toAof, boolean toReplicas) {}
+
+        private final Kernel kernel;
+        private final List<Write> pending = new ArrayList<>();
+        private int depth;
+
+        Propagation(Kernel kernel) {
+            this.kernel = kernel;
+        }
+
+        /** From now on writes are collected until the matching {@link #end}. */
+        void begin() {
+            depth++;
+        }
+
+        void end() {
+            depth--;
+            if (depth > 0 || pending.isEmpty()) {
+                return;
+            }
+            List<Write> writes = List.copyOf(pending);
+            pending.clear();
+            boolean block = writes.stream().filter(Write::toAof).count() > 1;
+            if (block) {
+                kernel.replication().propagate(writes.get(0).db(), MULTI);
+            }
+            writes.forEach(this::send);
+            if (block) {
+                kernel.replication().propagate(writes.get(writes.size() - 1).db(), EXEC);
+            }
+        }
+
+        void add(int db, byte[][] command) {
+            add(db, command, true, true);
+        }
+
+        /** Messages are for replicas only, and a script can choose. */
+        void add(int db, byte[][] command, boolean toAof, boolean toReplicas) {
+            Write write = new Write(db, command, toAof, toReplicas);
+            if (depth == 0) {
+                send(write);
+            } else {
+                pending.add(write);
+            }
+        }
+
+        private void send(Write write) {
+            if (write.toAof() && write.toReplicas()) {
+                kernel.replication().propagate(write.db(), write.command());
+            } else if (write.toReplicas()) {
+                kernel.replication().propagateToReplicas(write.db(), write.command());
+            } else if (write.toAof() && !kernel.persistence().isLoading()) {
+                kernel.persistence().append(write.db(), write.command());
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
+import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.data.acl.AclCommands;
@@ -24,6 +25,10 @@ import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
 import org.clusterarium.embeddednode.data.command.MigrateCommand;
 import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
 import org.clusterarium.embeddednode.data.command.PubSubCommands;
+import org.clusterarium.embeddednode.data.persistence.PersistenceCore;
+import org.clusterarium.embeddednode.protocol.cluster.ClusterCore;
+import org.clusterarium.embeddednode.protocol.replication.ReplicationCore;
+import org.jspecify.annotations.Nullable;
 
 /** Builds nodes: the one place that knows all parts. */
 public final class NodeFactory {
@@ -97,5 +102,23 @@ public final class NodeFactory {
         rows.addAll(kernel.latency.specs(introspection::table));
         rows.addAll(kernel.scripts.specs());
         return rows;
+    }
+
+    /** The parts of a real node. */
+    public static class StandardParts implements NodeParts {
+        @Override
+        public PersistenceService persistence(NodeEnvironment node) {
+            return new PersistenceCore(node);
+        }
+
+        @Override
+        public ReplicationService replication(NodeEnvironment node) {
+            return new ReplicationCore(node);
+        }
+
+        @Override
+        public ClusterService cluster(NodeEnvironment node, @Nullable String nodesConf) {
+            return new ClusterCore(node, nodesConf);
+        }
     }
 }

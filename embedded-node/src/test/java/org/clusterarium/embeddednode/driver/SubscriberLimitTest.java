@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigStore;
+import org.clusterarium.embeddednode.driver.ClientConnection.SubscriberLimit;
 import org.junit.jupiter.api.Test;
 
 class SubscriberLimitTest {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.driver.Main.ProgramArguments;
 import org.clusterarium.embeddednode.node.ServerKind;
 import org.clusterarium.testservers.Certificates;
 import org.clusterarium.testservers.TestServer;

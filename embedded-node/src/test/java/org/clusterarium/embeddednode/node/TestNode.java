@@ -14,6 +14,7 @@ import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
 import org.clusterarium.embeddednode.core.ScriptHost;
 import org.clusterarium.embeddednode.lua.LuaEngine;
+import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
 import org.clusterarium.embeddednode.resp.RequestDecoder;
 
 /** A node driven by hand: text goes in as a client would send it, text comes out. Time stands still until told. */

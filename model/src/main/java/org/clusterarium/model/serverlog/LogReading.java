@@ -1,14 +1,20 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.Silence.Statement;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -133,5 +139,147 @@ public final class LogReading {
             }
         }
         return Optional.empty();
+    }
+
+    /** Says what is missing in the logs of a deployment. */
+    static final class GapFinder {
+        private final Directory directory;
+        private final List<LoggedServer> servers;
+
+        GapFinder(Directory directory, List<LoggedServer> servers) {
+            this.directory = directory;
+            this.servers = servers;
+        }
+
+        List<String> names() {
+            return names(server -> true);
+        }
+
+        private List<String> names(Predicate<LoggedServer> wanted) {
+            return servers.stream().filter(wanted).map(this::name).sorted().toList();
+        }
+
+        private String name(LoggedServer server) {
+            String address = directory.address(directory.of(server)).hostAndPort();
+            return address.startsWith(":") ? server.name() : address;
+        }
+
+        /**
+         * All gaps.
+         *
+         * @param last how the deployment looked in the end
+         * @param ahead of the clocks that could be compared
+         */
+        List<LogGap> find(DeploymentSnapshot last, Map<LoggedServer, Long> ahead) {
+            List<LogGap> gaps = new ArrayList<>();
+            List<String> unread = last.topology().nodes().stream()
+                    .filter(node -> !directory.hasLog(node.id()))
+                    .map(ClusterNode::name)
+                    .toList();
+            add(gaps, unread, new LogGap.NoLog(unread));
+            if (last.topology().has(Capability.BUS) && !last.topology().has(Capability.SLOTS)) {
+                gaps.add(new LogGap.NoSlots());
+            }
+            // a clock that agrees with one whose zone is known needs no guess
+            boolean isAnySure = ahead.keySet().stream().anyMatch(server -> server.isUniversal);
+            List<String> assumed = names(server -> !server.isUniversal && !(isAnySure && ahead.containsKey(server)));
+            add(gaps, assumed, new LogGap.ZoneAssumed(assumed));
+            ahead.forEach((server, micros) -> {
+                if (micros != 0) {
+                    gaps.add(new LogGap.ClockAhead(name(server), micros));
+                }
+            });
+            List<String> alone = names(server -> servers.size() > 1 && !ahead.containsKey(server));
+            add(gaps, alone, new LogGap.ClockUnknown(alone));
+            return gaps;
+        }
+
+        private static void add(List<LogGap> gaps, Collection<String> concerned, LogGap gap) {
+            if (!concerned.isEmpty()) {
+                gaps.add(gap);
+            }
+        }
+    }
+
+    /** Finds out which processes were the same server: those with the same id, and those that followed each other in the same place. */
+    static final class ServerFinder {
+        private ServerFinder() {}
+
+        static List<LoggedServer> find(List<LogFile> files) {
+            List<LoggedServer.Run> runs = runs(files);
+            List<LoggedServer> servers = new ArrayList<>();
+            // who says who it is comes first; the others may be the same in other files
+            for (boolean isNamed : new boolean[] {true, false}) {
+                for (LoggedServer.Run run : runs) {
+                    if ((run.id() != null) == isNamed) {
+                        home(servers, run).add(run);
+                    }
+                }
+            }
+            return servers;
+        }
+
+        private static LoggedServer home(List<LoggedServer> servers, LoggedServer.Run run) {
+            Optional<LoggedServer> known = servers.stream()
+                    .filter(server -> run.id() != null ? run.id().equals(server.id) : follows(server, run))
+                    .findFirst();
+            return known.orElseGet(() -> {
+                LoggedServer server = new LoggedServer();
+                servers.add(server);
+                return server;
+            });
+        }
+
+        private static boolean follows(LoggedServer server, LoggedServer.Run run) {
+            return server.canBe(run)
+                    && server.runs.stream()
+                            .anyMatch(one -> one.source.file().equals(run.source.file())
+                                    && one.source.place().equals(run.source.place()));
+        }
+
+        private static List<LoggedServer.Run> runs(List<LogFile> files) {
+            Map<LogFile.Source, List<LogFile.Process>> bySource = new LinkedHashMap<>();
+            files.stream()
+                    .flatMap(file -> file.processes().stream())
+                    .forEach(one -> bySource.computeIfAbsent(one.source, none -> new ArrayList<>())
+                            .add(one));
+            List<LoggedServer.Run> runs = new ArrayList<>();
+            bySource.values().forEach(parts -> split(merged(parts), runs));
+            runs.sort(Comparator.comparingLong(run -> run.fromMicros));
+            return runs;
+        }
+
+        /** Rotation cuts the log of one process into several files. */
+        private static LogFile.Process merged(List<LogFile.Process> parts) {
+            parts.sort(Comparator.comparingLong(part -> part.fromMicros));
+            LogFile.Process first = parts.getFirst();
+            for (LogFile.Process part : parts.subList(1, parts.size())) {
+                first.remarks.addAll(part.remarks);
+                first.toMicros = Math.max(first.toMicros, part.toMicros);
+                first.isUniversal &= part.isUniversal;
+            }
+            // some tools print the newest line first
+            first.remarks.sort(Comparator.comparingLong(Remark::micros));
+            return first;
+        }
+
+        /** In containers each process has the number 1. */
+        private static void split(LogFile.Process process, List<LoggedServer.Run> runs) {
+            int begin = 0;
+            long from = process.fromMicros;
+            List<Remark> all = process.remarks;
+            for (int i = 1; i <= all.size(); i++) {
+                boolean isLast = i == all.size();
+                if (isLast || all.get(i).kind() == RemarkKind.STARTING) {
+                    long to = isLast ? process.toMicros : all.get(i - 1).micros();
+                    runs.add(new LoggedServer.Run(process, all.subList(begin, i), from, to));
+                    begin = i;
+                    from = isLast ? to : all.get(i).micros();
+                }
+            }
+            if (all.isEmpty()) {
+                runs.add(new LoggedServer.Run(process, List.of(), from, process.toMicros));
+            }
+        }
     }
 }

@@ -9,7 +9,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -18,7 +20,9 @@ import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.incident.IncidentTracker;
+import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -134,5 +138,38 @@ public final class FleetScene implements Scene {
     private static ConnectionSettings saved(String name, ConnectionLabel label) {
         return ConnectionSettings.to(name, List.of(NodeAddress.of(name + ".example.com", 7000)))
                 .withLabel(label);
+    }
+
+    /** A virtual lab that stands for the servers of a user: the window may read them, but it cannot break them. */
+    record PicturedServers(VirtualLab played) implements Deployment {
+        @Override
+        public String name() {
+            return played.name();
+        }
+
+        @Override
+        public DeploymentKind kind() {
+            return DeploymentKind.REMOTE;
+        }
+
+        @Override
+        public ConnectionMode mode() {
+            return ConnectionMode.OBSERVE;
+        }
+
+        @Override
+        public long nowMicros() {
+            return played.nowMicros();
+        }
+
+        @Override
+        public Timeline timeline() {
+            return played.timeline();
+        }
+
+        @Override
+        public Optional<Operations> operations() {
+            return Optional.of(new StandingOperations(played));
+        }
     }
 }

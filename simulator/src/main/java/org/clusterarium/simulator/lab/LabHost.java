@@ -1,8 +1,12 @@
 package org.clusterarium.simulator.lab;
 
+import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.embeddednode.driver.NodeDisk;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.simulator.engine.HostDisk;
 
 /** A host of a lab on real sockets. Safe from any thread. */
 final class LabHost {
@@ -50,5 +54,32 @@ final class LabHost {
 
     Host describe() {
         return new Host(name, address);
+    }
+
+    /** The disk of a host of a lab, as its nodes find it. Safe from any thread. */
+    static final class LabDisk implements NodeDisk {
+        private static final long NANOS_PER_MICRO = 1_000;
+
+        private volatile HostDisk now = HostDisk.GOOD;
+
+        void change(HostDisk other) {
+            now = other;
+        }
+
+        @Override
+        public void needRoom() throws IOException {
+            if (now.isFull()) {
+                throw new IOException("No space left on device");
+            }
+        }
+
+        /** Ends early when the disk is healed, so that a node can be killed that waits for it. */
+        @Override
+        public void awaitSync() {
+            long start = System.nanoTime();
+            while (System.nanoTime() - start < now.syncMicros() * NANOS_PER_MICRO) {
+                LockSupport.parkNanos(this, NANOS_PER_MICRO * NANOS_PER_MICRO);
+            }
+        }
     }
 }

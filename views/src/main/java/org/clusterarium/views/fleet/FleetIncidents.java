@@ -14,6 +14,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Spoken;
@@ -134,6 +136,23 @@ final class FleetIncidents {
                 story.setText(stories.summary(one.incident()));
             }
             setAccessibleText(one == null ? null : Spoken.words(lines));
+        }
+    }
+
+    /**
+     * An incident of one of the deployments.
+     *
+     * @param deployment its name
+     */
+    record FleetIncident(String deployment, Incident incident) {
+        /** Those of the last 24 hours, the newest first. */
+        static List<FleetIncident> ofLastDay(List<FleetRow> rows) {
+            return rows.stream()
+                    .flatMap(row -> row.incidents().stream()
+                            .filter(one -> one.endMicros().orElse(Long.MAX_VALUE) >= row.nowMicros() - Period.DAY)
+                            .map(one -> new FleetIncident(row.name(), one)))
+                    .sorted(Comparator.comparingLong(one -> -one.incident().startMicros()))
+                    .toList();
         }
     }
 }

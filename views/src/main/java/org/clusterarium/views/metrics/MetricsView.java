@@ -1,9 +1,12 @@
 package org.clusterarium.views.metrics;
 
+import java.text.FieldPosition;
 import java.text.NumberFormat;
+import java.text.ParsePosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import javafx.scene.control.Label;
@@ -23,6 +26,9 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.NumberTickUnit;
+import org.jfree.chart.axis.TickUnitSource;
+import org.jfree.chart.axis.TickUnits;
 
 /** Three charts side by side: commands per second, bus messages per second by type, replication lag. */
 public final class MetricsView extends StackPane {
@@ -173,6 +179,41 @@ public final class MetricsView extends StackPane {
             Label label = new Label(type.name().replace("FAILOVER_", ""), mark);
             label.getStyleClass().add("chart-legend-entry");
             return label;
+        }
+    }
+
+    /** Writes numbers of bytes in the units that people read, for the axis of a chart. Only formats. */
+    static final class ByteFormat extends NumberFormat {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Quantities quantities;
+
+        ByteFormat(Locale locale) {
+            quantities = new Quantities(locale);
+        }
+
+        /** For an axis whose marks are round in these units: KiB and MiB are no powers of ten. */
+        static TickUnitSource marks() {
+            TickUnits marks = new TickUnits();
+            for (int power = 0; power < Long.SIZE - 1; power++) {
+                marks.add(new NumberTickUnit(1L << power));
+            }
+            return marks;
+        }
+
+        @Override
+        public StringBuffer format(double number, StringBuffer target, FieldPosition position) {
+            return target.append(quantities.bytes(Math.round(number)));
+        }
+
+        @Override
+        public StringBuffer format(long number, StringBuffer target, FieldPosition position) {
+            return target.append(quantities.bytes(number));
+        }
+
+        @Override
+        public Number parse(String source, ParsePosition position) {
+            throw new UnsupportedOperationException("Only formats");
         }
     }
 }

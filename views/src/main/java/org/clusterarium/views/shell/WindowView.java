@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Node;
@@ -24,7 +25,10 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Palette;
+import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,5 +300,37 @@ public final class WindowView extends StackPane {
     /** For code that looks for a control: the content of the window in its present language. */
     public @Nullable Node content() {
         return content;
+    }
+
+    /** What Esc gives up: the selection first, then the staged plan. A presentation ends only when it is pressed again: some remotes send it. */
+    record EscapeKey(WindowViewModel window) {
+        void press() {
+            SelectionViewModel selection = window.selection();
+            boolean isTold = window.notice().get().equals(Optional.of(howToEnd()));
+            window.dismissNotice();
+            window.staged().dismissProblem();
+            if (!selection.slots().get().isEmpty()) {
+                selection.slots().set(SlotSet.EMPTY);
+            } else if (selection.node().get().isPresent()
+                    || selection.host().get().isPresent()
+                    || selection.slot().get() != SelectionViewModel.NO_SLOT) {
+                selection.slot().set(SelectionViewModel.NO_SLOT);
+                selection.node().set(Optional.empty());
+                selection.host().set(Optional.empty());
+            } else if (window.presenting().get() && isTold) {
+                window.present();
+            } else if (window.presenting().get()) {
+                window.tell(howToEnd());
+            } else {
+                window.staged().clear();
+            }
+        }
+
+        private Notice howToEnd() {
+            return new Notice(
+                    Notice.Severity.INFO,
+                    Messages.of(WindowView.class, "Shell", window.language().get())
+                            .get("present.end"));
+        }
     }
 }

@@ -27,6 +27,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
+import org.clusterarium.views.fleet.FleetIncidents.FleetIncident;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 

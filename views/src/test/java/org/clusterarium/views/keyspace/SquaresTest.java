@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import javafx.geometry.Rectangle2D;
+import org.clusterarium.views.keyspace.TreemapView.Squares;
 import org.junit.jupiter.api.Test;
 
 class SquaresTest {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.clusterarium.views.metrics.MetricsView.ByteFormat;
 import org.jfree.chart.axis.TickUnitSource;
 import org.junit.jupiter.api.Test;
 

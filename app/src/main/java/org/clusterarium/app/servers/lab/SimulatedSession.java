@@ -1,6 +1,7 @@
 package org.clusterarium.app.servers.lab;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,11 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.app.servers.survey.SlotRounds;
 import org.clusterarium.app.servers.watch.SessionAccess;
 import org.clusterarium.app.servers.watch.SessionWork;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.engine.VirtualClock;
 import org.clusterarium.simulator.lab.TempFolder;
@@ -218,6 +224,38 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
             thread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * The ways to the nodes of a simulated lab, which ask for no password; other servers do not exist there.
+     *
+     * @param watcher for questions that change nothing
+     */
+    record SimulatedGateway(ClusterGateway nodes, ClusterGateway watcher) implements WorkGateway {
+        @Override
+        public ConnectionMode mode() {
+            return nodes.mode();
+        }
+
+        @Override
+        public ClusterGateway carryingOut() {
+            return nodes;
+        }
+
+        @Override
+        public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
+            // servers outside the simulation cannot be reached from it
+        }
+
+        @Override
+        public void logInAsUsual(NodeAddress server) {
+            // no node has a login of its own
+        }
+
+        @Override
+        public long download(NodeAddress node, OutputStream sink) throws IOException {
+            throw new IOException("The data of a simulated node cannot be downloaded.");
         }
     }
 }

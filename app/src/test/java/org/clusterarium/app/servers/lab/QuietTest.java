@@ -2,6 +2,7 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.app.servers.lab.LabSession.Quiet;
 import org.junit.jupiter.api.Test;
 
 class QuietTest {

@@ -1,13 +1,19 @@
 package org.clusterarium.embeddednode.data.command;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
+import org.jspecify.annotations.Nullable;
 
 /** One command as COMMAND INFO and COMMAND DOCS show it (addReplyCommandInfo and addReplyCommandDocs, server.c). */
 final class CommandDescription {
@@ -74,6 +80,82 @@ final class CommandDescription {
             reply.bulk("subcommands");
             reply.map(children.all().size());
             children.all().forEach(child -> document(reply, child));
+        }
+    }
+
+    /** The arguments of commands for COMMAND DOCS, from which {@code redis-cli} and the console make their help. It reads {@link ArgumentList}. */
+    static final class ArgumentDocs {
+        private static final Set<String> FLAGS = Set.of("optional", "multiple", "multiple_token");
+        private static final Map<String, String> BY_COMMAND = new HashMap<>();
+
+        static {
+            for (String line : ArgumentList.TABLE.split("\n", -1)) {
+                int space = line.indexOf(' ');
+                if (space > 0) {
+                    BY_COMMAND.put(line.substring(0, space), line.substring(space + 1));
+                }
+            }
+        }
+
+        private ArgumentDocs() {}
+
+        static boolean has(String command) {
+            return BY_COMMAND.containsKey(command);
+        }
+
+        static void write(ReplyWriter reply, String command) {
+            write(reply, new ArrayDeque<>(List.of((BY_COMMAND.get(command) + " )").split(" ", -1))));
+        }
+
+        /** Writes the arguments up to the closing bracket. */
+        private static void write(ReplyWriter reply, Deque<String> words) {
+            int mark = reply.length();
+            int count = 0;
+            for (String word = words.remove(); !word.equals(")"); word = words.remove()) {
+                argument(reply, List.of(word.split(",", -1)), words);
+                count++;
+            }
+            reply.arrayAt(mark, count);
+        }
+
+        private static void argument(ReplyWriter reply, List<String> parts, Deque<String> words) {
+            Map<Character, String> marked = new HashMap<>();
+            List<String> flags = new ArrayList<>();
+            String type = parts.stream().anyMatch(part -> part.startsWith("#")) ? "key" : "string";
+            for (String part : parts.subList(1, parts.size())) {
+                if (FLAGS.contains(part)) {
+                    flags.add(part);
+                } else if (Character.isLetter(part.charAt(0))) {
+                    type = part;
+                } else {
+                    marked.put(part.charAt(0), part.substring(1));
+                }
+            }
+            boolean nested = "(".equals(words.peek());
+            reply.map(2 + marked.size() + (flags.isEmpty() ? 0 : 1) + (nested ? 1 : 0));
+            reply.field("name", parts.get(0));
+            reply.field("type", marked.containsKey('!') ? "pure-token" : type);
+            if (marked.containsKey('#')) {
+                reply.field("key_spec_index", Integer.parseInt(marked.get('#')));
+            }
+            optional(reply, "token", marked.getOrDefault('!', marked.get('=')));
+            optional(reply, "since", marked.get('@'));
+            optional(reply, "deprecated_since", marked.get('~'));
+            if (!flags.isEmpty()) {
+                reply.bulk("flags");
+                CommandDescription.words(reply, flags, ReplyWriter::simple);
+            }
+            if (nested) {
+                words.remove();
+                reply.bulk("arguments");
+                write(reply, words);
+            }
+        }
+
+        private static void optional(ReplyWriter reply, String name, @Nullable String value) {
+            if (value != null) {
+                reply.field(name, value);
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.ListValue;
+import org.clusterarium.embeddednode.data.keyspace.MalformedListpackException;
 import org.clusterarium.embeddednode.data.keyspace.PackedCursor;
 import org.clusterarium.embeddednode.data.keyspace.SetValue;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
@@ -299,6 +300,31 @@ final class ValueReader {
                 }
             }
             throw where.damaged("Score that is not a number");
+        }
+    }
+
+    /** Reads the listpack, the compact form of small values since redis 7. */
+    static final class Listpack {
+        private Listpack() {}
+
+        /**
+         * All elements, integers as text.
+         *
+         * @throws RdbFormatException if it is damaged
+         */
+        static List<byte[]> elements(byte[] blob) {
+            try {
+                List<byte[]> elements = new ArrayList<>();
+                PackedCursor cursor = PackedCursor.of(blob);
+                while (cursor.hasNext()) {
+                    cursor.next();
+                    elements.add(cursor.word());
+                }
+                PackedCursor.checkCount(blob, elements.size());
+                return elements;
+            } catch (MalformedListpackException damage) {
+                throw new RdbInput(blob, 0).damaged(String.valueOf(damage.getMessage()));
+            }
         }
     }
 }

@@ -29,4 +29,14 @@ final class AttachedReplica {
     long lagSeconds(long nowMillis) {
         return (nowMillis - acknowledgedAtMillis) / 1000;
     }
+
+    /** Parts of {@code ip:port} texts. */
+    static final class Addresses {
+        private Addresses() {}
+
+        static String host(String address) {
+            int colon = address.lastIndexOf(':');
+            return colon < 0 ? address : address.substring(0, colon);
+        }
+    }
 }

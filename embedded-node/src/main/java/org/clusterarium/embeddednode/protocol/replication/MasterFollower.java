@@ -8,7 +8,9 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.embeddednode.data.rdb.RdbReader;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 import org.jspecify.annotations.Nullable;
@@ -314,5 +316,19 @@ final class MasterFollower {
     /** Bytes of the stream became part of the dataset. */
     void applied(byte[] bytes) {
         replicas.forward(bytes);
+    }
+
+    /** Replaces a dataset by an image, all or nothing. */
+    static final class FullSynchronisation {
+        private FullSynchronisation() {}
+
+        /** @throws org.clusterarium.embeddednode.data.rdb.RdbFormatException if the image cannot be read; the old dataset is still there then */
+        static void load(NodeEnvironment node, byte[] image) {
+            KeyspaceVisitor onlyChecking = (db, key, value, expireAtMillis) -> {};
+            RdbReader.read(image, node.keyspace().values(), onlyChecking).loadLibraries(node.functions());
+            node.keyspace().flushAll();
+            node.log(LogLevel.NOTICE, "MASTER <-> REPLICA sync: Loading DB in memory");
+            RdbReader.read(image, node.keyspace().values(), node.keyspace().loader());
+        }
     }
 }

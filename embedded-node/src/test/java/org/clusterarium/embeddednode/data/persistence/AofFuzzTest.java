@@ -21,7 +21,7 @@ import org.clusterarium.embeddednode.core.StoredDataset.AofPart;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.rdb.Mutations;
 import org.clusterarium.embeddednode.node.NodeFactory;
-import org.clusterarium.embeddednode.node.StandardParts;
+import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -1,18 +1,30 @@
 package org.clusterarium.web.build;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * Compiles the simulator for browsers and writes the pages without their scenario. Compiles only if a class has changed that is in the pages.
@@ -118,6 +130,90 @@ public final class PageBuild {
                     throw new UncheckedIOException(e);
                 }
             });
+        }
+    }
+
+    /** The project's own classes and texts on the class path, in folders or jars. */
+    static final class ClassFolder {
+        private static final String OWN = "org/clusterarium";
+
+        private ClassFolder() {}
+
+        /** Contents by their paths, in order. */
+        static SortedMap<String, byte[]> own(String classPath) throws IOException {
+            SortedMap<String, byte[]> files = new TreeMap<>();
+            for (String entry : classPath.split(java.io.File.pathSeparator)) {
+                Path path = Path.of(entry);
+                if (Files.isDirectory(path)) {
+                    collect(path, files);
+                } else if (path.getFileName().toString().startsWith("clusterarium-")) {
+                    try (FileSystem jar = FileSystems.newFileSystem(path, Map.of())) {
+                        collect(jar.getPath("/"), files);
+                    }
+                }
+            }
+            return files;
+        }
+
+        private static void collect(Path root, SortedMap<String, byte[]> files) throws IOException {
+            Path own = root.resolve(OWN);
+            if (!Files.isDirectory(own)) {
+                return;
+            }
+            try (Stream<Path> found = Files.walk(own)) {
+                for (Path file : found.filter(Files::isRegularFile).toList()) {
+                    String name = root.relativize(file).toString().replace('\\', '/');
+                    files.put(name, Files.readAllBytes(file));
+                }
+            }
+        }
+    }
+
+    /** Puts everything that a page needs into one file. Only the scenario is missing. */
+    static final class PageTemplate {
+        private static final String WASM_RUNTIME = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
+
+        private final Path sources;
+
+        PageTemplate(Path sources) {
+            this.sources = sources;
+        }
+
+        String withWasm(Path wasm) throws IOException {
+            try (InputStream runtime =
+                    Objects.requireNonNull(PageTemplate.class.getResourceAsStream(WASM_RUNTIME), WASM_RUNTIME)) {
+                return page("wasm", new String(runtime.readAllBytes(), StandardCharsets.UTF_8), wasm);
+            }
+        }
+
+        String withScript(Path script) throws IOException {
+            return page("javascript", "", script);
+        }
+
+        private String page(String kind, String runtime, Path code) throws IOException {
+            return source("page.html")
+                    .replace("/*STYLE*/", source("page.css") + source("lesson.css"))
+                    .replace("/*RUNTIME*/", runtime)
+                    .replace("/*KIND*/", kind)
+                    .replace("/*SCRIPT*/", source("picture.js") + source("lesson.js") + source("page.js"))
+                    .replace("/*CODE*/", packed(Files.readAllBytes(code)));
+        }
+
+        private String source(String name) throws IOException {
+            return Files.readString(sources.resolve(name));
+        }
+
+        /** Browsers unpack it in a few milliseconds. */
+        private static String packed(byte[] content) throws IOException {
+            ByteArrayOutputStream packed = new ByteArrayOutputStream();
+            try (GZIPOutputStream gzip = new GZIPOutputStream(packed) {
+                {
+                    def.setLevel(Deflater.BEST_COMPRESSION);
+                }
+            }) {
+                gzip.write(content);
+            }
+            return Base64.getEncoder().encodeToString(packed.toByteArray());
         }
     }
 }
