@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.watch.SlotGauge;
 import org.clusterarium.model.watch.SlotReadings;

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.journal.JournalFile;
-import org.clusterarium.app.operation.journal.OperationJournals;
+import org.clusterarium.app.operation.run.JournalFile;
+import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
@@ -32,9 +32,9 @@ import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.AclGrant;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Allowance;
@@ -48,15 +48,14 @@ import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.SentinelViews;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.ImpossiblePlanException;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.SlotHoldings;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -339,10 +338,8 @@ public final class ClusterJob {
             }
         } catch (IOException e) {
             return console.failed(names.in(words(e)));
-        } catch (IllegalArgumentException
-                | IllegalStateException
-                | ImpossiblePlanException
-                | MalformedTextException e) {
+        } catch (IllegalArgumentException | IllegalStateException | MalformedTextException e) {
+
             return console.failed(names.in(String.valueOf(e.getMessage())));
         }
     }

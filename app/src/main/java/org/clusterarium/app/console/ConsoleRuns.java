@@ -8,17 +8,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.operation.OperationContext;
-import org.clusterarium.app.operation.journal.OperationJournals;
-import org.clusterarium.app.operation.move.SlotPlace;
+import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
+import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.KeysLeft;
-import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -103,11 +103,11 @@ public final class ConsoleRuns {
 
         /** Looks for them if the plan may have left some; returns whether there are any. */
         static boolean told(Plan plan, ClusterJob.Connected look, Jobs.Console console) {
-            if (!KeysLeft.arePossible(plan)) {
+            if (!plan.mayLeaveStrayKeys()) {
                 return false;
             }
             ClusterSurvey now = look.again().closer(Set.of(Measure.KEYS));
-            List<Finding> left = KeysLeft.in(now);
+            List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
             FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
             left.forEach(finding -> console.complain(words.what(finding) + examples(finding, look) + "."
                     + FixHints.of(finding, List.of())

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.RefusalCheck;
+import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.Trouble;
@@ -62,7 +62,7 @@ final class HealthReport {
             AddressMap routes,
             Allowance allowance,
             FindingWords words) {
-        List<Finding> findings = RefusalCheck.with(found, servers, troubles, routes);
+        List<Finding> findings = WriteCheck.withRefusals(found, servers, troubles, routes);
         Set<NodeId> down =
                 findings.stream().flatMap(finding -> finding.down().stream()).collect(Collectors.toSet());
         Set<String> places = servers.nodes().stream()

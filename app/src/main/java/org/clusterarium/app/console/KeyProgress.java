@@ -2,7 +2,7 @@ package org.clusterarium.app.console;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.views.words.Quantities;
 
 /** Tells a person at the terminal that keys are still being looked at. Ctrl-C ends that as it ends everything before the first change. */

@@ -16,7 +16,7 @@ import org.clusterarium.app.keys.KeyReading;
 import org.clusterarium.app.keys.ReportDocument;
 import org.clusterarium.app.keys.ReportText;
 import org.clusterarium.app.keys.ShardReaders;
-import org.clusterarium.app.operation.step.BackupFiles;
+import org.clusterarium.app.operation.backup.BackupFiles;
 import org.clusterarium.app.servers.SshTunnel;
 import org.clusterarium.app.servers.TroubleException;
 import org.clusterarium.model.deployment.ConnectionMode;

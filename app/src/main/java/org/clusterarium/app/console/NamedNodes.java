@@ -8,7 +8,8 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
-import org.clusterarium.model.plan.ImpossiblePlanException;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -28,7 +29,7 @@ final class NamedNodes {
     /**
      * Blocks where the name is an address that no node has: the server there is asked for its id.
      *
-     * @throws ImpossiblePlanException unless exactly one node is meant
+     * @throws RefusedException unless exactly one node is meant
      */
     NodeId node(String text) {
         AddressMap routes = look.gateway().routes();
@@ -45,13 +46,12 @@ final class NamedNodes {
                 .map(ClusterNode::id)
                 .toList();
         if (found.size() > 1) {
-            throw new ImpossiblePlanException("Several nodes are called " + text);
+            throw new RefusedException(PlanObstacle.NAME_AMBIGUOUS, text);
         }
         return found.stream()
                 .findFirst()
                 .or(() -> whoeverIsAt(text).filter(id -> now.node(id).isPresent()))
-                .orElseThrow(() -> new ImpossiblePlanException("No node is called " + text
-                        + "; a node is named by its address, as host:port, or by the beginning of its id"));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NAME_UNKNOWN, text));
     }
 
     /** Empty if the text is no address with a port. */

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.clusterarium.app.operation.backup.BackupScan;
 import org.clusterarium.app.operation.run.ConfigurationChange;
-import org.clusterarium.app.operation.step.BackupScan;
 import org.clusterarium.app.servers.survey.JoinCandidates;
 import org.clusterarium.app.servers.survey.KeyFormats;
 import org.clusterarium.app.servers.survey.OutsideServer;
@@ -21,36 +21,35 @@ import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverPlanner;
-import org.clusterarium.model.plan.FailoverRequest;
-import org.clusterarium.model.plan.FixPlan;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.FixPlanner;
-import org.clusterarium.model.plan.FixRequest;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.ImportPlanner;
-import org.clusterarium.model.plan.ImpossiblePlanException;
 import org.clusterarium.model.plan.MaintenancePlanner;
-import org.clusterarium.model.plan.Measure;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanCodec;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlannedNode;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner;
-import org.clusterarium.model.plan.RebalanceRequest;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RemoveNodePlanner;
-import org.clusterarium.model.plan.RemoveNodeRequest;
+import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.ReshardPlanner;
-import org.clusterarium.model.plan.ReshardRequest;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.plan.RestorePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
@@ -98,7 +97,7 @@ public final class OperationPlanner {
     /**
      * A plan.
      *
-     * @throws ImpossiblePlanException if it cannot be done
+     * @throws RefusedException if it cannot be done
      * @throws IOException if a plan's file cannot be read
      */
     PreviewedPlan draft(OperationRequest.Wish wish) throws IOException {
@@ -157,9 +156,9 @@ public final class OperationPlanner {
         NodeId target = node(reshard.to());
         Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Chosen(target, reshard.slots()));
         SlotSet stay = reshard.slots().minus(plan.movedSlots());
-        String there = reshard.to() + " owns these slots already: " + stay;
+        String there = Reason.of(PlanObstacle.OWNS_ALREADY, reshard.to(), stay).text();
         if (plan.isEmpty()) {
-            throw new ImpossiblePlanException(there);
+            throw new RefusedException(PlanObstacle.OWNS_ALREADY, reshard.to(), stay);
         }
         return new PreviewedPlan(plan, survey, stay.isEmpty() ? List.of() : List.of(there));
     }
@@ -201,7 +200,7 @@ public final class OperationPlanner {
                         .equals(add.node().hostAndPort()))
                 .findFirst()
                 .ifPresent(member -> {
-                    throw new ImpossiblePlanException(PlanObstacle.ALREADY_MEMBER, member.id());
+                    throw new RefusedException(PlanObstacle.ALREADY_MEMBER, member.id());
                 });
         EmptyNode newcomer;
         try {
@@ -252,12 +251,12 @@ public final class OperationPlanner {
     private NodeAddress livingMaster(NodeAddress server) {
         NodeReply role = look.gateway().watcher().ask(server, NodeCommand.of("INFO", "replication"));
         if (role instanceof NodeReply.Unreachable silent) {
-            throw new ImpossiblePlanException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
+            throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
         }
         InfoReply told = InfoParser.parse(role.text().orElse(""));
         told.text("master_host").ifPresent(host -> {
             String master = host + ":" + told.text("master_port").orElse("");
-            throw new ImpossiblePlanException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);
+            throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);
         });
         return server;
     }
@@ -267,8 +266,8 @@ public final class OperationPlanner {
         List<String> all = picture.watching().reports().masterNames();
         return given.orElseGet(() -> {
             if (all.size() != 1) {
-                throw new ImpossiblePlanException(
-                        "Name the master; the Sentinels watch " + (all.isEmpty() ? "none" : String.join(", ", all)));
+                throw new RefusedException(
+                        PlanObstacle.MASTER_UNNAMED, all.isEmpty() ? "none" : String.join(", ", all));
             }
             return all.get(0);
         });
@@ -360,8 +359,8 @@ public final class OperationPlanner {
                 NodeId id = newcomer(look.gateway().routes().reachable(node.address()))
                         .id();
                 if (!id.equals(node.id())) {
-                    throw new ImpossiblePlanException(
-                            "Another node is at " + node.address().hostAndPort() + " by now");
+                    throw new RefusedException(
+                            PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
                 }
             }
         }
@@ -375,7 +374,7 @@ public final class OperationPlanner {
     /** Writes a plan to a file. */
     public static void save(Plan plan, Path file) throws IOException {
         StringBuilder text = new StringBuilder();
-        PlanCodec.PLANS.write(plan, text);
+        Plan.file().write(plan, text);
         AtomicFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -385,7 +384,7 @@ public final class OperationPlanner {
             throw new IOException(file + " is a folder, not a plan.");
         }
         try (var reader = Files.newBufferedReader(file)) {
-            return PlanCodec.PLANS.read(reader);
+            return Plan.file().read(reader);
         }
     }
 

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.model.operation.OperationPhase;
+import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Remedy;
-import org.clusterarium.model.operation.StepStatus;
 import org.clusterarium.model.plan.Reason;
 
 /** Tells of plans and of their progress; on a terminal with a line that rewrites itself. */

@@ -1,8 +1,8 @@
 package org.clusterarium.app.console;
 
 import java.util.List;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;

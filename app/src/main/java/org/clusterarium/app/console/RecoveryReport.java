@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.operation.Recovery;
-import org.clusterarium.model.operation.StepAdvice;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;

@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.StepTime;
-import org.clusterarium.app.operation.journal.JournalFile;
-import org.clusterarium.app.operation.run.OperationListener;
+import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationRunner;
+import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
 import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -27,17 +28,17 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.model.operation.Operation;
-import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.ImpossiblePlanException;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.plan.SlotFigures;
-import org.clusterarium.model.plan.Watching;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -168,7 +169,7 @@ public final class RestartTrial implements StepTime, OperationListener {
                 Watching.by(shown.sentinels()));
         try {
             return MaintenancePlanner.nodeByNode(picture, List.of(), false);
-        } catch (ImpossiblePlanException impossible) {
+        } catch (RefusedException impossible) {
             throw new IllegalArgumentException(
                     new PlainNames(shown.topology(), List.of()).in(String.valueOf(impossible.getMessage())),
                     impossible);

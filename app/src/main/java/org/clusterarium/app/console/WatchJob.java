@@ -29,7 +29,7 @@ import org.clusterarium.app.servers.SshTunnel;
 import org.clusterarium.app.servers.remote.Connector;
 import org.clusterarium.app.servers.remote.RemoteSession;
 import org.clusterarium.app.servers.survey.WallClock;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;

@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation;
 
 import java.util.Set;
-import org.clusterarium.model.operation.MoveConcurrency;
 import org.clusterarium.model.operation.MoveOptions;
+import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
 

@@ -1,6 +1,7 @@
 package org.clusterarium.app.operation;
 
 import java.util.concurrent.Executor;
+import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.model.deployment.ClusterGateway;
 
 /**

@@ -21,7 +21,7 @@ import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings;

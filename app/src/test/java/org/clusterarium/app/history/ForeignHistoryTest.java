@@ -27,7 +27,7 @@ import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HistorySource;

@@ -16,7 +16,7 @@ import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.history.HistoryStore;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.storage.RecordingStore;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.NodeAddress;

@@ -17,12 +17,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.console.ClusterariumCommand;
-import org.clusterarium.app.operation.journal.JournalFile;
+import org.clusterarium.app.operation.run.JournalFile;
+import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.MigratingCluster;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.OperationPhase;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,10 +79,11 @@ class OperationCommandTest {
                     .as("it was carried out before")
                     .contains("All slots of this plan are where it would bring them");
             assertThat(execute("cluster", "resume", seed)).isZero();
-            assertThat(JournalFile.in(folder.resolve("state/operations")))
+            assertThat(OperationJournals.in(folder.resolve("state/operations")))
                     .as("nobody reads ended ones again")
                     .isEmpty();
-            assertThat(JournalFile.in(folder.resolve("state/operations/ended"))).hasSize(2);
+            assertThat(OperationJournals.in(folder.resolve("state/operations/ended")))
+                    .hasSize(2);
             writer.assertNothingIsLost();
             assertThat(keysOfMasters(cluster)).isEqualTo(KEYS);
         }
@@ -112,14 +114,14 @@ class OperationCommandTest {
             assertThat(err.toString()).contains("cannot be read", "cluster resume --leave");
             assertThat(execute("cluster", "resume", seed, "--leave")).isZero();
             assertThat(execute("cluster", "resume", seed)).isZero();
-            assertThat(JournalFile.in(journals.resolve("ended"))).hasSize(1);
+            assertThat(OperationJournals.in(journals.resolve("ended"))).hasSize(1);
         }
     }
 
     private void assertWhole(RealCluster cluster, String seed) throws IOException {
         Eventually.isTrue(
                 "all nodes agree", () -> execute("cluster", "check", seed, "--accept", "MasterWithoutReplica") == 0);
-        for (Path journal : JournalFile.in(folder.resolve("state/operations"))) {
+        for (Path journal : OperationJournals.in(folder.resolve("state/operations"))) {
             assertThat(JournalFile.read(journal).state().phase()).isIn(OperationPhase.DONE, OperationPhase.CANCELLED);
         }
         for (int i = 0; i < 3; i++) {

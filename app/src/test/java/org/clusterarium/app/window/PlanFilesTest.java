@@ -19,10 +19,9 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanCodec;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.PlannedNode;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -92,8 +91,7 @@ class PlanFilesTest {
         runNextTask();
         Path saved = folder.resolve("monday.clusterarium-plan");
         assertThat(window.notice().get().orElseThrow().text()).contains(saved.toString());
-        assertThat(PlanCodec.PLANS.read(new StringReader(Files.readString(saved))))
-                .isEqualTo(PLAN);
+        assertThat(Plan.file().read(new StringReader(Files.readString(saved)))).isEqualTo(PLAN);
 
         window.files(FileAction.OPEN_PLAN).get().orElseThrow().run();
         runNextTask();
@@ -119,7 +117,7 @@ class PlanFilesTest {
         NodeId node = new NodeId("a".repeat(40));
         Path file = folder.resolve("tuesday.clusterarium-plan");
         StringBuilder text = new StringBuilder();
-        PlanCodec.PLANS.write(planFor(List.of(node)), text);
+        Plan.file().write(planFor(List.of(node)), text);
         Files.writeString(file, text);
 
         files.openWhenShown(file);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -47,4 +48,7 @@ public record ClusterObservation(
     private static <V> Map<NodeId, V> sorted(Map<NodeId, V> map) {
         return Collections.unmodifiableMap(new TreeMap<>(map));
     }
+
+    /** The cluster as one of its nodes describes it: its CLUSTER NODES. */
+    public record NodeView(NodeId observer, ClusterTopology topology) {}
 }

@@ -4,15 +4,43 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.Set;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.topology.Capability;
 
 /** What a kind of finding is about, what it means for clients, and what helps; every kind has one. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@interface Judgement {
+public @interface Judgement {
     Area area();
 
     /** The state of a deployment in which nothing worse was found. A kind whose state depends on its evidence overrides {@link Finding#state}. */
     HealthState state();
 
     Finding.Remedy remedy();
+
+    /** What a check looks at, in the order of a report. */
+    enum Area {
+        SLOTS(Capability.SLOTS),
+        VIEWS(Capability.BUS),
+        MEMBERS(Capability.BUS),
+        EPOCHS(Capability.EPOCHS),
+        /** Whether the servers accept reads and writes of clients. */
+        SERVICE,
+        PLACEMENT,
+        REPLICATION,
+        SENTINELS,
+        CONFIGURATION;
+
+        private final Set<Capability> needs;
+
+        Area(Capability... needs) {
+            this.needs = Set.of(needs);
+        }
+
+        /** Capabilities of a deployment without which there is nothing to look at. */
+        public Set<Capability> needs() {
+            return needs;
+        }
+    }
 }

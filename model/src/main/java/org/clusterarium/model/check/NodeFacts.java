@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.CopyFigures;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What is known about a node beyond the topology: from its INFO and its configuration.
@@ -189,4 +190,12 @@ public record NodeFacts(
                 hidden,
                 repeated);
     }
+
+    /**
+     * A slot migration that a server begins again and again by itself; see {@link org.clusterarium.model.parse.KnownDefect#IMPORT_REPEATED}.
+     *
+     * @param task the name by which it can be cancelled
+     * @param reason why the last attempt failed, in the words of the server
+     */
+    public record RepeatedImport(String task, SlotSet slots, long attempts, String reason) {}
 }

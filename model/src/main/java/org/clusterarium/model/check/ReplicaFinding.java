@@ -3,6 +3,8 @@ package org.clusterarium.model.check;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.parse.CopyFigures;
 import org.clusterarium.model.text.WireName;

@@ -1,10 +1,14 @@
 package org.clusterarium.model.check;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -28,6 +32,10 @@ public final class WriteCheck {
     /** What says nothing about writes, or more than that. */
     private static final Set<WriteObstacle> NO_REFUSALS =
             Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.CONNECTIONS, WriteObstacle.LOADING, WriteObstacle.UNTOLD);
+
+    /** Errors that a server gives to every client. */
+    private static final Set<TroubleKind> OF_ALL_CLIENTS =
+            EnumSet.of(TroubleKind.BUSY, TroubleKind.LOADING, TroubleKind.TOO_MANY_CLIENTS);
 
     private final ClusterObservation observation;
     private final List<Finding> findings = new ArrayList<>();
@@ -56,7 +64,7 @@ public final class WriteCheck {
             boolean isMaster = merged.node(node).filter(ClusterNode::isMaster).isPresent();
             if (facts.obstacles().contains(WriteObstacle.LOADING)) {
                 merged.node(node)
-                        .map(loading -> RefusalCheck.refusal(loading, merged, "LOADING"))
+                        .map(loading -> refusal(loading, merged, "LOADING"))
                         .ifPresent(check.findings::add);
             }
             if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
@@ -152,5 +160,39 @@ public final class WriteCheck {
     static long number(Map<String, String> settings, String name) {
         String text = settings.getOrDefault(name, "");
         return text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
+    }
+
+    /**
+     * The findings, and servers that refuse this program for a reason that holds for all clients: their state is no longer unknown.
+     *
+     * @param troubles of servers that could not be asked, with the addresses at which they are reached
+     * @param routes where the servers are reached
+     */
+    public static List<Finding> withRefusals(
+            Collection<Finding> findings, ClusterTopology topology, Collection<Trouble> troubles, AddressMap routes) {
+        List<Finding> all = new ArrayList<>(findings);
+        for (Trouble trouble : troubles) {
+            if (OF_ALL_CLIENTS.contains(trouble.kind())) {
+                topology.nodes().stream()
+                        .filter(node -> routes.reachable(node.id(), node.address())
+                                .hostAndPort()
+                                .equals(trouble.node().hostAndPort()))
+                        .findFirst()
+                        .ifPresent(node -> {
+                            all.remove(new Finding.NotAsked(node.id()));
+                            // Sentinels get the same errors, also with the right password
+                            all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
+                                    && refused.server().equals(node.id()));
+                            all.add(refusal(node, topology, trouble.detail()));
+                        });
+            }
+        }
+        return all;
+    }
+
+    private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {
+        // it becomes the end of a sentence
+        String words = error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
+        return new ReplicaFinding.RefusesCommands(node.id(), words, topology.isServing(node));
     }
 }

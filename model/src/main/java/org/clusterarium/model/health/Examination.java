@@ -6,10 +6,10 @@ import java.util.Set;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.plan.FixPlan;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
-import org.clusterarium.model.plan.FixRequest;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 

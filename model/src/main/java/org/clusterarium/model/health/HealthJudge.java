@@ -12,10 +12,10 @@ import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
-import org.clusterarium.model.check.RefusalCheck;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
+import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -115,7 +115,7 @@ public final class HealthJudge {
                 ? closer.map(one -> SnapshotObservation.refreshed(one, now))
                 : isOnePicture ? SnapshotObservation.ofRecorded(now) : SnapshotObservation.of(now, closer);
         Optional<RemoteConnection> remote = deployment.remote().filter(one -> isPresent);
-        List<Finding> findings = new ArrayList<>(RefusalCheck.with(
+        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
                 SnapshotCheck.check(now, observation),
                 now.topology(),
                 remote.map(RemoteConnection::troubles).orElse(List.of()),

@@ -3,7 +3,7 @@ package org.clusterarium.model.health;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 
 /**

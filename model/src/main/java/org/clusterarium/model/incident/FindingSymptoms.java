@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.check.SentinelFinding;
 

@@ -3,7 +3,7 @@ package org.clusterarium.model.incident;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 
 /** Something that is wrong for a while, from its first to its last sighting. Reports only tell it once it is certain. */
 final class Symptom {

@@ -2,9 +2,10 @@ package org.clusterarium.model.operation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
@@ -64,5 +65,18 @@ public record Operation(String id, Plan plan, ClusterTopology before, int slotsP
             parts.add(new PlanStep.MoveSlots(new SlotMove(move.source(), move.target(), SlotSet.ofRanges(part))));
         }
         return parts;
+    }
+
+    /**
+     * One numbered piece of an operation: a step of the plan, or a part of a slot move small enough to stop after it.
+     *
+     * @param number from 0, in the order of the plan
+     * @param stage steps of one stage may run beside each other; a stage begins when all steps of the one before are done
+     */
+    public record OperationStep(int number, int stage, PlanStep step) {
+        /** The slot move, if it is one. */
+        public Optional<SlotMove> move() {
+            return step instanceof PlanStep.MoveSlots moved ? Optional.of(moved.move()) : Optional.empty();
+        }
     }
 }

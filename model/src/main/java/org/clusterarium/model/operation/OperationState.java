@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -269,6 +270,54 @@ public final class OperationState {
     private static void require(boolean condition, String complaint) {
         if (!condition) {
             throw new IllegalStateException("Operation: " + complaint);
+        }
+    }
+
+    /** How far an operation is. */
+    public enum OperationPhase {
+        READY,
+        RUNNING,
+        /** A pause was asked for; steps are still under way. */
+        PAUSING,
+        PAUSED,
+        /** Cancelling was asked for; steps are still under way. */
+        CANCELLING,
+        CANCELLED,
+        /** A step failed; others are still under way. */
+        FAILING,
+        FAILED,
+        /** The application ended meanwhile. */
+        INTERRUPTED,
+        DONE
+    }
+
+    /** How far a step is. */
+    public enum StepStatus {
+        /** Not begun, or stopped at a safe point. */
+        PENDING,
+        /** Under way. */
+        BEGUN,
+        DONE,
+        FAILED,
+        /** Was under way when the application ended. */
+        INTERRUPTED
+    }
+
+    /**
+     * How many slot moves run beside each other.
+     *
+     * @param perSource from one node; its single thread serves clients between the moves, so more than 1 is unkind to them
+     * @param perTarget to one node
+     */
+    public record MoveConcurrency(int perSource, int perTarget) {
+        /** No node takes part in two moves. */
+        public static final MoveConcurrency DISJOINT = new MoveConcurrency(1, 1);
+
+        /** @throws IllegalArgumentException below 1 */
+        public MoveConcurrency {
+            if (perSource < 1 || perTarget < 1) {
+                throw new IllegalArgumentException("At least one lane is needed");
+            }
         }
     }
 }

@@ -11,10 +11,12 @@ import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
-import org.clusterarium.model.plan.BackupContent;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
-import org.clusterarium.model.plan.Measure;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.NodeAddress;
 

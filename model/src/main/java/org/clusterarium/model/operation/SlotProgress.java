@@ -2,7 +2,7 @@ package org.clusterarium.model.operation;
 
 import java.util.BitSet;
 import java.util.Optional;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;

@@ -3,6 +3,8 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -16,7 +18,7 @@ public final class AddNodePlanner {
     /**
      * As a master, which gets slots at once if a rebalance is wanted.
      *
-     * @throws ImpossiblePlanException if the node is a member already, or for the reasons of {@link RebalancePlanner}
+     * @throws RefusedException if the node is a member already, or for the reasons of {@link RebalancePlanner}
      */
     public static Plan asMaster(ClusterPicture picture, EmptyNode newcomer, Optional<RebalanceRequest> rebalance) {
         picture.requireCluster();
@@ -34,7 +36,7 @@ public final class AddNodePlanner {
      * As a replica.
      *
      * @param master empty for the one that needs it most
-     * @throws ImpossiblePlanException if the node is a member already, or the master is none
+     * @throws RefusedException if the node is a member already, or the master is none
      */
     public static Plan asReplica(ClusterPicture picture, EmptyNode newcomer, Optional<NodeId> master) {
         PlanBuilder plan = joining(picture, newcomer);
@@ -52,7 +54,7 @@ public final class AddNodePlanner {
      * A server that lost its {@code nodes.conf} comes back as a replica: it holds copies of keys of this cluster, claims their slots, and is emptied first.
      *
      * @param all whether it is emptied although the cluster lacks some of its keys
-     * @throws ImpossiblePlanException as {@link #asReplica}
+     * @throws RefusedException as {@link #asReplica}
      */
     public static Plan asReplicaAgain(
             ClusterPicture picture, EmptyNode returning, Optional<NodeId> master, boolean all) {
@@ -70,7 +72,7 @@ public final class AddNodePlanner {
         return picture.usableMasters().stream()
                 .findFirst()
                 .map(ClusterNode::id)
-                .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.NO_MASTER_TO_MEET));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_MASTER_TO_MEET));
     }
 
     private static PlanBuilder joining(ClusterPicture picture, EmptyNode newcomer) {
@@ -84,7 +86,7 @@ public final class AddNodePlanner {
                 .findFirst()
                 .ifPresent(dead -> {
                     // a newcomer learns from an owner itself which slots it has
-                    throw new ImpossiblePlanException(PlanObstacle.DEAD_WITH_SLOTS, dead.id());
+                    throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, dead.id());
                 });
         int members = picture.withNewcomer(newcomer).topology().nodes().size();
         return plan.add(new PlanStep.Meet(newcomer.id(), contact)).awaitAgreement(members);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 
 /**
  * Swaps replicas between masters until as few as possible share a host with their master or with a sibling. The score is that of

@@ -2,6 +2,7 @@ package org.clusterarium.model.plan;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.SlotSet;
@@ -12,21 +13,21 @@ public final class BackupPlanner {
 
     /**
      * @param fromReplicas whether a replica is read where one has all of its master's data, which spares the master the fork
-     * @throws ImpossiblePlanException if a slot has no owner that can be read, or is being moved: keys would be missing
+     * @throws RefusedException if a slot has no owner that can be read, or is being moved: keys would be missing
      */
     public static Plan plan(ClusterPicture picture, boolean fromReplicas) {
         picture.requireNoOpenSlots();
         boolean hasSlots = picture.topology().has(Capability.SLOTS);
         SlotSet covered = picture.topology().coveredSlots();
         if (hasSlots && !covered.equals(SlotSet.ALL)) {
-            throw new ImpossiblePlanException(PlanObstacle.BACKUP_NOT_WHOLE, SlotSet.ALL.minus(covered));
+            throw new RefusedException(PlanObstacle.BACKUP_NOT_WHOLE, SlotSet.ALL.minus(covered));
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.BACKUP, picture);
         List<ClusterNode> owners = picture.usableMasters().stream()
                 .filter(picture.topology()::isServing)
                 .toList();
         if (owners.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_MASTER_TO_READ);
+            throw new RefusedException(PlanObstacle.NO_MASTER_TO_READ);
         }
         for (ClusterNode master : owners) {
             long offset = picture.factsOf(master.id()).replicationOffset();

@@ -1,8 +1,13 @@
 package org.clusterarium.model.plan;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotLoad;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Why a rebalance moves slots: what each master carries before and after, and a reason for each move. It is kept with the plan, because
@@ -41,5 +46,71 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
     public int percent(long load) {
         long total = masters.stream().mapToLong(Load::before).sum();
         return total == 0 ? 0 : (int) Math.round(100.0 * load / total);
+    }
+
+    /**
+     * Why a rebalance moves slots from one master to another.
+     *
+     * @param slot the heaviest slot that decided about it; where there is none, 0
+     * @param percent what this slot holds or handles of the load of the source, 0 … 100
+     */
+    public record MoveReason(NodeId source, NodeId target, Cause cause, int slot, int percent) {
+        /** What decided about a move. */
+        public enum Cause {
+            /** The source has the weight 0 and gives everything away. */
+            DRAINED,
+            /** One slot makes up much of the load of the source, and it moves. */
+            HOT_SLOT,
+            /** One slot makes up most of the load of the source; it cannot be divided, so others make room for it. */
+            HOT_SLOT_STAYS,
+            /** The source has more than its share. */
+            ABOVE_SHARE
+        }
+
+        /** From this part of a master's load on, a slot that moves is named, in percent. */
+        private static final int HOT_PERCENT = 10;
+
+        /** From this part on, a slot that stays is. */
+        private static final int MOST_PERCENT = 50;
+
+        /**
+         * The reason for a move of a master that keeps some load.
+         *
+         * @param owned all slots of the source before
+         * @param kept those that it still has after all moves
+         */
+        static MoveReason of(SlotMove move, SlotLoad load, SlotSet owned, SlotSet kept) {
+            long carried = load.sum(owned);
+            int moving = heaviest(load, move.slots());
+            int staying = heaviest(load, kept);
+            if (isHot(load.at(moving), carried, owned, HOT_PERCENT)) {
+                return of(move, Cause.HOT_SLOT, moving, percent(load.at(moving), carried));
+            }
+            if (!kept.isEmpty() && isHot(load.at(staying), carried, owned, MOST_PERCENT)) {
+                return of(move, Cause.HOT_SLOT_STAYS, staying, percent(load.at(staying), carried));
+            }
+            return of(move, Cause.ABOVE_SHARE, 0, 0);
+        }
+
+        static MoveReason drained(SlotMove move) {
+            return of(move, Cause.DRAINED, 0, 0);
+        }
+
+        private static MoveReason of(SlotMove move, Cause cause, int slot, int percent) {
+            return new MoveReason(move.source(), move.target(), cause, slot, percent);
+        }
+
+        /** A master with few slots has none that stands out only because there are few. */
+        private static boolean isHot(long weight, long carried, SlotSet owned, int leastPercent) {
+            return percent(weight, carried) >= leastPercent && weight * owned.size() >= 2 * carried;
+        }
+
+        static int heaviest(SlotLoad load, SlotSet slots) {
+            return slots.stream().boxed().max(Comparator.comparing(load::at)).orElse(0);
+        }
+
+        private static int percent(long part, long whole) {
+            return whole == 0 ? 0 : (int) Math.round(100.0 * part / whole);
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotRange;

@@ -3,13 +3,18 @@ package org.clusterarium.model.plan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotLoad;
 
 /**
  * What planners plan from: one agreed topology (see {@link org.clusterarium.model.check.MergedView}) and what is known beside it.
@@ -57,7 +62,7 @@ public record ClusterPicture(
     /** The picture after an empty node has joined as a master without slots. */
     ClusterPicture withNewcomer(EmptyNode node) {
         if (topology.node(node.id()).isPresent()) {
-            throw new ImpossiblePlanException(PlanObstacle.ALREADY_MEMBER, node.id());
+            throw new RefusedException(PlanObstacle.ALREADY_MEMBER, node.id());
         }
         Map<NodeId, String> more = new TreeMap<>(hosts);
         more.put(node.id(), node.host());
@@ -74,21 +79,21 @@ public record ClusterPicture(
         return facts.getOrDefault(node, NodeFacts.UNKNOWN);
     }
 
-    /** @throws ImpossiblePlanException naming the node if it is no member */
+    /** @throws RefusedException naming the node if it is no member */
     ClusterNode member(NodeId id) {
         return topology.node(id)
                 .filter(ClusterNode::isMember)
-                .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.NO_SUCH_NODE, id));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_SUCH_NODE, id));
     }
 
-    /** @throws ImpossiblePlanException unless the node is a master that no node has declared failed */
+    /** @throws RefusedException unless the node is a master that no node has declared failed */
     ClusterNode usableMaster(NodeId id) {
         ClusterNode node = member(id);
         if (!node.isMaster()) {
-            throw new ImpossiblePlanException(PlanObstacle.NOT_A_MASTER, id);
+            throw new RefusedException(PlanObstacle.NOT_A_MASTER, id);
         }
         if (!node.isUsable()) {
-            throw new ImpossiblePlanException(PlanObstacle.UNREACHABLE, id);
+            throw new RefusedException(PlanObstacle.UNREACHABLE, id);
         }
         return node;
     }
@@ -96,25 +101,25 @@ public record ClusterPicture(
     /**
      * Outside a cluster a replica is told the address of its master, which must mean the same where it runs.
      *
-     * @throws ImpossiblePlanException if the master is known only by an address of its own machine, and the replica is on another
+     * @throws RefusedException if the master is known only by an address of its own machine, and the replica is on another
      */
     void requireWay(NodeAddress replica, NodeId master) {
         NodeAddress known = member(master).address();
         if (!topology.has(Capability.BUS)
                 && NodeAddress.isLoopback(known.host())
                 && !NodeAddress.isLoopback(replica.host())) {
-            throw new ImpossiblePlanException(PlanObstacle.ONLY_LOCAL, known.hostAndPort(), replica.hostAndPort());
+            throw new RefusedException(PlanObstacle.ONLY_LOCAL, known.hostAndPort(), replica.hostAndPort());
         }
     }
 
-    /** @throws ImpossiblePlanException if these servers are outside a cluster */
+    /** @throws RefusedException if these servers are outside a cluster */
     void requireCluster() {
         if (!topology.has(Capability.SLOTS)) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_CLUSTER);
+            throw new RefusedException(PlanObstacle.NO_CLUSTER);
         }
     }
 
-    /** @throws ImpossiblePlanException if this is one fresh node, which is no cluster yet */
+    /** @throws RefusedException if this is one fresh node, which is no cluster yet */
     void requireFormed() {
         List<ClusterNode> nodes = topology.nodes();
         boolean isFresh = topology.has(Capability.BUS)
@@ -122,7 +127,7 @@ public record ClusterPicture(
                 && nodes.get(0).slots().isEmpty()
                 && factsOf(nodes.get(0).id()).keys() == 0;
         if (isFresh) {
-            throw new ImpossiblePlanException(
+            throw new RefusedException(
                     PlanObstacle.EMPTY_AND_ALONE, nodes.get(0).id());
         }
     }
@@ -138,16 +143,82 @@ public record ClusterPicture(
     /**
      * Moving slots while others are under way would mix two operations; redis-cli refuses as well.
      *
-     * @throws ImpossiblePlanException naming the first open slot
+     * @throws RefusedException naming the first open slot
      */
     void requireNoOpenSlots() {
         for (ClusterNode node : topology.nodes()) {
             if (!node.openSlots().isEmpty()) {
-                throw new ImpossiblePlanException(
+                throw new RefusedException(
                         PlanObstacle.SLOT_OPEN,
                         Integer.toString(node.openSlots().get(0).slot()),
                         node.id());
             }
         }
+    }
+
+    /**
+     * Who watches the masters of a deployment outside a cluster.
+     *
+     * @param reports of the Sentinels; empty if there are none
+     * @param priorities {@code replica-priority} of servers, as far as it is known
+     */
+    public record Watching(SentinelReports reports, Map<NodeId, Integer> priorities) {
+        public static final Watching NOBODY = new Watching(SentinelReports.EMPTY, Map.of());
+
+        /** Unless it is configured otherwise. */
+        private static final int DEFAULT_PRIORITY = 100;
+
+        public Watching {
+            priorities = Collections.unmodifiableMap(new TreeMap<>(priorities));
+        }
+
+        /** What the Sentinels say themselves, also of priorities. */
+        public static Watching by(SentinelReports reports) {
+            Map<NodeId, Integer> priorities = new TreeMap<>();
+            reports.masterNames().stream()
+                    .flatMap(name -> reports.leading(name).stream())
+                    .flatMap(opinion -> opinion.master().replicas().stream())
+                    .forEach(replica ->
+                            priorities.put(AddressId.of(replica.instance().address()), replica.priority()));
+            return new Watching(reports, priorities);
+        }
+
+        int priorityOf(NodeId server) {
+            return priorities.getOrDefault(server, DEFAULT_PRIORITY);
+        }
+    }
+
+    /**
+     * What is known about the contents of the slots; a figure that was not taken is absent. A look at the slots that move tells nothing of the others: they
+     * count 0.
+     *
+     * @param keys number of keys per slot, of all databases
+     * @param bytes memory per slot in bytes, counted or estimated
+     * @param traffic bytes per second of each slot, or another figure of the present traffic
+     */
+    public record SlotFigures(Optional<SlotLoad> keys, Optional<SlotLoad> bytes, Optional<SlotLoad> traffic) {
+        public static final SlotFigures UNKNOWN = new SlotFigures(Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** The load by a measure; {@link Measure#SLOTS} is always known. */
+        public Optional<SlotLoad> load(Measure measure) {
+            return switch (measure) {
+                case SLOTS -> Optional.of(SlotLoad.UNIFORM);
+                case KEYS -> keys;
+                case BYTES -> bytes;
+                case TRAFFIC -> traffic;
+            };
+        }
+    }
+
+    /** By what the load of masters is compared. */
+    public enum Measure {
+        /** Number of slots, as redis-cli does it. */
+        SLOTS,
+        /** Number of keys. */
+        KEYS,
+        /** Memory of the keys, in bytes. */
+        BYTES,
+        /** What travels now, never what a server has summed up since its start: the busiest slots of last month may rest. */
+        TRAFFIC
     }
 }

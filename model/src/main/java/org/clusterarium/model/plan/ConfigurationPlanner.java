@@ -2,6 +2,7 @@ package org.clusterarium.model.plan;
 
 import java.util.SortedMap;
 import org.clusterarium.model.deployment.SecretParameters;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeId;
 
 /** Plans the same value of a configuration option for several nodes. */
@@ -12,7 +13,7 @@ public final class ConfigurationPlanner {
      * The plan has no steps if all nodes have the value already.
      *
      * @param before the value that each of the nodes has now
-     * @throws ImpossiblePlanException if the option is a secret, which would stand in plans and journals
+     * @throws RefusedException if the option is a secret, which would stand in plans and journals
      */
     public static Plan plan(ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
         requireNoSecret(option);
@@ -25,10 +26,10 @@ public final class ConfigurationPlanner {
         return plan.build();
     }
 
-    /** @throws ImpossiblePlanException as {@link #plan}, for those who would first ask for the value */
+    /** @throws RefusedException as {@link #plan}, for those who would first ask for the value */
     public static void requireNoSecret(String option) {
         if (SecretParameters.isSecret(option)) {
-            throw new ImpossiblePlanException(PlanObstacle.SECRET_SETTING, option);
+            throw new RefusedException(PlanObstacle.SECRET_SETTING, option);
         }
     }
 }

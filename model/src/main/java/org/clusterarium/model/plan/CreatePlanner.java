@@ -3,6 +3,9 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -14,11 +17,11 @@ public final class CreatePlanner {
      * @param nodes empty nodes, in the order in which a person named them; the first one is met by all others
      * @param replicas per master
      * @param seed the same seed gives the same plan
-     * @throws ImpossiblePlanException with what would be needed
+     * @throws RefusedException with what would be needed
      */
     public static Plan plan(List<EmptyNode> nodes, int replicas, long seed) {
         if (nodes.stream().map(EmptyNode::id).distinct().count() < nodes.size()) {
-            throw new ImpossiblePlanException(PlanObstacle.SAME_ID);
+            throw new RefusedException(PlanObstacle.SAME_ID);
         }
         Map<String, EmptyNode> byAddress = new TreeMap<>();
         nodes.forEach(node -> byAddress.put(node.address().hostAndPort(), node));

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -15,18 +16,18 @@ import org.clusterarium.model.topology.Voters;
 public final class FailoverPlanner {
     private FailoverPlanner() {}
 
-    /** @throws ImpossiblePlanException if no replica can take over, or only without a majority and that is not allowed */
+    /** @throws RefusedException if no replica can take over, or only without a majority and that is not allowed */
     public static Plan plan(ClusterPicture picture, FailoverRequest request) {
         ClusterNode master = picture.member(request.master());
         if (!master.isMaster()) {
             throw request.replica()
-                    .map(replica -> new ImpossiblePlanException(PlanObstacle.FOLLOWS_A_REPLICA, replica, master.id()))
-                    .orElseGet(() -> new ImpossiblePlanException(PlanObstacle.NOT_A_MASTER, master.id()));
+                    .map(replica -> new RefusedException(PlanObstacle.FOLLOWS_A_REPLICA, replica, master.id()))
+                    .orElseGet(() -> new RefusedException(PlanObstacle.NOT_A_MASTER, master.id()));
         }
         ClusterNode replica = request.replica()
                 .map(id -> chosen(picture, master, id))
                 .or(() -> best(picture, master, candidate -> true))
-                .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.NO_HEIR, master.id()));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR, master.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.FAILOVER, picture);
         FailoverMode mode = mode(picture, master, request.allowTakeover());
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
@@ -71,13 +72,13 @@ public final class FailoverPlanner {
     private static ClusterNode chosen(ClusterPicture picture, ClusterNode master, NodeId id) {
         ClusterNode replica = picture.member(id);
         if (!replica.masterId().equals(Optional.of(master.id()))) {
-            throw new ImpossiblePlanException(PlanObstacle.NOT_ITS_REPLICA, master.id(), id);
+            throw new RefusedException(PlanObstacle.NOT_ITS_REPLICA, master.id(), id);
         }
         if (!replica.isUsable()) {
-            throw new ImpossiblePlanException(PlanObstacle.REPLICA_UNREACHABLE, id);
+            throw new RefusedException(PlanObstacle.REPLICA_UNREACHABLE, id);
         }
         if (master.isUsable() && !picture.factsOf(id).masterLinkUp()) {
-            throw new ImpossiblePlanException(PlanObstacle.LINK_DOWN, id);
+            throw new RefusedException(PlanObstacle.LINK_DOWN, id);
         }
         return replica;
     }
@@ -95,7 +96,7 @@ public final class FailoverPlanner {
         }
         if (!allowTakeover) {
             Voters voters = Voters.of(picture.topology(), ClusterNode::isUsable);
-            throw new ImpossiblePlanException(PlanObstacle.NO_MAJORITY, (long) voters.living(), voters.all());
+            throw new RefusedException(PlanObstacle.NO_MAJORITY, (long) voters.living(), voters.all());
         }
         return FailoverMode.TAKEOVER;
     }
@@ -105,4 +106,13 @@ public final class FailoverPlanner {
         return Voters.of(topology, voter -> voter.isUsable() && votes.test(voter))
                 .hasMajority();
     }
+
+    /**
+     * Whose place is to be taken.
+     *
+     * @param replica empty for the one that has received most of the master's data
+     * @param allowTakeover whether a replica may promote itself without votes if no majority of masters is left; the only way out after the
+     *     loss of a majority, and wrong if the majority lives on the other side of a network split
+     */
+    public record FailoverRequest(NodeId master, Optional<NodeId> replica, boolean allowTakeover) {}
 }

@@ -2,6 +2,8 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -42,11 +49,6 @@ public final class FixPlanner {
         damage = new SlotDamage(request.observation(), request.holdings());
     }
 
-    /** The slots whose keys must be counted on every reachable master before a repair can be planned. */
-    public static SlotSet slotsInQuestion(ClusterObservation observation) {
-        return new SlotDamage(observation, SlotHoldings.NONE).slotsInQuestion();
-    }
-
     /** Keys that lie where they do not belong, as far as they were counted. */
     public static List<Finding> strayKeys(ClusterObservation observation, SlotHoldings holdings) {
         SlotDamage damage = new SlotDamage(observation, holdings);
@@ -63,14 +65,14 @@ public final class FixPlanner {
         return findings;
     }
 
-    /** @throws ImpossiblePlanException if these servers are outside a cluster */
+    /** @throws RefusedException if these servers are outside a cluster */
     public static FixPlan plan(FixRequest request) {
         return new FixPlanner(request).plan();
     }
 
     private FixPlan plan() {
         if (!damage.merged.has(Capability.SLOTS)) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_CLUSTER);
+            throw new RefusedException(PlanObstacle.NO_CLUSTER);
         }
         List<ClusterNode> nodes = damage.merged.nodes();
         if (nodes.size() == 1 && nodes.get(0).slots().isEmpty()) {
@@ -302,5 +304,52 @@ public final class FixPlanner {
 
     private void leave(int slot, PlanObstacle why, NodeId node) {
         slotsByReason.computeIfAbsent(Reason.of(why, node), key -> new BitSet()).set(slot);
+    }
+
+    /** What a person has decided that a repair may do: it cannot be known whether a node comes back. */
+    public enum FixOption {
+        /**
+         * Slots of masters that cannot be asked and have no replica are given to others, empty, though the master may come back with their keys
+         * ({@code --cluster-fix-with-unreachable-masters}).
+         */
+        GIVE_UP_SLOTS,
+        /** Failed members that own nothing are forgotten. */
+        FORGET_FAILED,
+        /** Replicas take the place of lost masters, without votes where no majority is left. */
+        TAKE_OVER,
+        /** Keys of slots of others, which the owners do not have, are brought to them: a client may have deleted them there. */
+        BRING_BACK_KEYS,
+        /** Keys of slots of others are deleted though the owners have other values under the same names: a client may have written them last. */
+        DELETE_DIFFERING_COPIES
+    }
+
+    /**
+     * What is known about a damaged cluster.
+     *
+     * @param holdings of the slots that {@link SlotHoldings#slotsInQuestion} names, on all reachable masters; where more is known, keys that lie in the
+     *     wrong place are repaired too
+     * @param options what a person has decided
+     */
+    public record FixRequest(ClusterObservation observation, SlotHoldings holdings, Set<FixOption> options) {
+        public FixRequest {
+            Set<FixOption> chosen = EnumSet.noneOf(FixOption.class);
+            chosen.addAll(options);
+            options = Collections.unmodifiableSet(chosen);
+        }
+
+        boolean permits(FixOption option) {
+            return options.contains(option);
+        }
+    }
+
+    /**
+     * What can be repaired, and what cannot.
+     *
+     * @param left why slots or nodes stay as they are; the first fact names them
+     */
+    public record FixPlan(Plan plan, List<Reason> left) {
+        public FixPlan {
+            left = List.copyOf(left);
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -19,7 +20,7 @@ public final class ImportPlanner {
      *     {@code cluster-databases}
      * @param copy whether the source keeps its keys; without it they are gone there
      * @param replace whether keys that exist in the cluster are overwritten; without it the import stops at the first such key
-     * @throws ImpossiblePlanException if slots are open or not covered, or the source is a member itself
+     * @throws RefusedException if slots are open or not covered, or the source is a member itself
      */
     public static Plan plan(
             ClusterPicture picture,
@@ -31,12 +32,12 @@ public final class ImportPlanner {
         picture.requireNoOpenSlots();
         SlotSet covered = picture.topology().coveredSlots();
         if (!covered.equals(SlotSet.ALL)) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
+            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
         }
         boolean isMember = picture.topology().nodes().stream()
                 .anyMatch(node -> node.address().hostAndPort().equals(source.hostAndPort()));
         if (isMember) {
-            throw new ImpossiblePlanException(PlanObstacle.SOURCE_IS_MEMBER, source.hostAndPort());
+            throw new RefusedException(PlanObstacle.SOURCE_IS_MEMBER, source.hostAndPort());
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.IMPORT, picture);
         databases.forEach((from, into) -> plan.add(new PlanStep.ImportKeys(source, copy, replace, from, into)));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
@@ -33,7 +34,7 @@ public final class MaintenancePlanner {
      * @param hosts in the order of the work; empty for all that have nodes, in order of name
      * @param failBack whether those that are masters now shall be masters in the end
      * @param version that the servers shall have when they come back, as {@link PlanStep.VerifyRestart} has it
-     * @throws ImpossiblePlanException if a host has no node, a master is already down, or a master has no replica elsewhere
+     * @throws RefusedException if a host has no node, a master is already down, or a master has no replica elsewhere
      */
     public static Plan plan(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
@@ -56,7 +57,7 @@ public final class MaintenancePlanner {
      * has to copy the data of a newer one, which it may not be able to read. The Sentinels of these hosts come last. Servers that run the wanted version already
      * are left out, so that an upgrade that was stopped can go on.
      *
-     * @throws ImpossiblePlanException if a host has no node, a master is already down, or a master has no replica
+     * @throws RefusedException if a host has no node, a master is already down, or a master has no replica
      */
     public static Plan nodeByNode(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
@@ -67,7 +68,7 @@ public final class MaintenancePlanner {
         nodes.stream().filter(node -> !picture.topology().isServing(node)).forEach(planner::handOver);
         nodes.stream().filter(picture.topology()::isServing).forEach(master -> {
             ClusterNode heir = FailoverPlanner.best(planner.now, master, replica -> true)
-                    .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.NO_HEIR, master.id()));
+                    .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR, master.id()));
             planner.promote(master.id(), heir.id());
             planner.handOver(master);
         });
@@ -83,7 +84,7 @@ public final class MaintenancePlanner {
         picture.requireNoOpenSlots();
         for (ClusterNode node : picture.topology().nodes()) {
             if (!node.isUsable() && picture.topology().isServing(node)) {
-                throw new ImpossiblePlanException(PlanObstacle.ALREADY_DOWN, node.id());
+                throw new RefusedException(PlanObstacle.ALREADY_DOWN, node.id());
             }
         }
         return new MaintenancePlanner(picture, version);
@@ -105,7 +106,7 @@ public final class MaintenancePlanner {
                 .filter(node -> now.hostOf(node).equals(host) && !node.has(NodeFlag.NOADDR))
                 .toList();
         if (there.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.EMPTY_HOST, host);
+            throw new RefusedException(PlanObstacle.EMPTY_HOST, host);
         }
         return there;
     }
@@ -124,8 +125,7 @@ public final class MaintenancePlanner {
             if (now.topology().isServing(master)) {
                 ClusterNode heir = FailoverPlanner.best(
                                 now, master, replica -> !now.hostOf(replica).equals(host))
-                        .orElseThrow(
-                                () -> new ImpossiblePlanException(PlanObstacle.NO_HEIR_ELSEWHERE, master.id(), host));
+                        .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR_ELSEWHERE, master.id(), host));
                 failOver(master.id(), heir.id());
             }
         }

@@ -10,6 +10,8 @@ import java.util.TreeSet;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.clusterarium.model.text.RecordFile;
+import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -84,5 +87,57 @@ public record Plan(
     /** Whether there is nothing to do. */
     public boolean isEmpty() {
         return steps.isEmpty();
+    }
+
+    /** Reads and writes plans as files. Lines are long enough for the largest clusters, whose slots may lie scattered. */
+    public static RecordFile<Plan> file() {
+        return new RecordFile<>("Plan", Plan.class, new TextLimits(300_000, 100_000, 0));
+    }
+
+    /** Whether keys may stay on a node that does not own their slot, so that a person must look for them afterwards. */
+    public boolean mayLeaveStrayKeys() {
+        return steps.stream()
+                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.DeleteCopies);
+    }
+
+    /** What a plan is for. */
+    public enum PlanKind {
+        CREATE,
+        RESHARD,
+        REBALANCE,
+        ADD_NODE,
+        REMOVE_NODE,
+        REPLICATE,
+        FAILOVER,
+        MAINTENANCE,
+        FIX,
+        IMPORT,
+        BACKUP,
+        RESTORE,
+        /** Options of servers. */
+        CONFIGURE,
+        /** Changes at Sentinels. */
+        SENTINEL,
+        UNDO
+    }
+
+    /**
+     * A node that a plan knows: its identity, and where and on which host it was when the plan was made. Steps name nodes by id alone.
+     *
+     * @param host what dies together with the node
+     */
+    public record PlannedNode(NodeId id, NodeAddress address, String host) {}
+
+    /** Slots that change hands, with all their keys. */
+    public record SlotMove(NodeId source, NodeId target, SlotSet slots) {
+        /** @throws IllegalArgumentException without slots, or to the node that has them */
+        public SlotMove {
+            if (source.equals(target)) {
+                throw new IllegalArgumentException("A move needs two nodes, not twice " + source);
+            }
+            if (slots.isEmpty()) {
+                throw new IllegalArgumentException("A move needs slots");
+            }
+        }
     }
 }

@@ -2,6 +2,9 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -20,7 +23,7 @@ final class PlanBuilder {
         this.hasBus = hasBus;
     }
 
-    /** @throws ImpossiblePlanException if there is no cluster yet, only one fresh node; a repair tells so itself */
+    /** @throws RefusedException if there is no cluster yet, only one fresh node; a repair tells so itself */
     static PlanBuilder of(PlanKind kind, ClusterPicture picture) {
         if (kind != PlanKind.FIX) {
             picture.requireFormed();

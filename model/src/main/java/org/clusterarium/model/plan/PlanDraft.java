@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -96,7 +99,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
     /**
      * First the slots move, then nodes follow others; no steps if nothing is left to wish for.
      *
-     * @throws ImpossiblePlanException as {@link ReshardPlanner} and {@link ReplicatePlanner} do, the latter for the cluster after the moves
+     * @throws RefusedException as {@link ReshardPlanner} and {@link ReplicatePlanner} do, the latter for the cluster after the moves
      */
     public Plan plan(ClusterPicture picture) {
         List<SlotMove> moves = new ArrayList<>();

@@ -35,6 +35,8 @@ public enum PlanObstacle {
             "Only {0} of {1} masters can vote, which is not a majority. The replica could only take over without a vote"),
     ALREADY_MEMBER("The node is already in the cluster: {0}"),
     NO_SUCH_NODE("No such node in the cluster: {0}"),
+    NAME_AMBIGUOUS("Several nodes are called {0}"),
+    NAME_UNKNOWN("No node is called {0}; a node is named by its address, as host:port, or by the beginning of its id"),
     ONLY_LOCAL("The master is known as {0}, which means another machine on {1}. Connect to it by its network address"),
     HAS_REPLICAS("The node is a master with replicas. Let one of them take over first: {0}"),
     IS_THE_MASTER("The node is a master. Let a replica take over first: {0}"),
@@ -75,6 +77,7 @@ public enum PlanObstacle {
     TRAFFIC_NOT_TOLD(
             "The servers do not report the traffic of their slots. Valkey 8 and Redis 8.2 and later do, after CONFIG SET cluster-slot-stats-enabled yes on every node. This user also needs +cluster|slot-stats"),
     NO_SLOTS("No slots were chosen"),
+    OWNS_ALREADY("{0} owns these slots already: {1}"),
     BAD_NUMBER("The number of slots must be 1 to 16384, not {0}"),
     TARGET_IS_SOURCE("The target cannot be one of the sources: {0}"),
 
@@ -192,6 +195,8 @@ public enum PlanObstacle {
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),
     ONLY_FOR_LABS("Mode LAB is only for labs on this computer"),
     NO_SENTINEL("No Sentinel answers"),
+    NO_SUCH_OPTION("No server has an option {0}"),
+    MASTER_UNNAMED("Name the master; the Sentinels watch {0}"),
     NOT_WATCHED("No Sentinel watches a master with the name {0}. They watch: {1}"),
     WATCHED_TWICE(
             "{0} and {1} are two names for the same servers. After a failover under one name, Sentinels start another failover under the other name, and writes are lost. Remove one of the names (sentinel remove)"),

@@ -8,6 +8,7 @@ import static org.clusterarium.model.plan.StepRule.SET_SLOT;
 import static org.clusterarium.model.plan.StepRule.VIEW;
 
 import java.util.List;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -298,7 +299,7 @@ public sealed interface PlanStep {
      */
     @WireName("Configure")
     record Configure(NodeId node, String parameter, String value, String before) implements PlanStep {
-        /** @throws ImpossiblePlanException for a secret: plans are files, and may come from others */
+        /** @throws RefusedException for a secret: plans are files, and may come from others */
         public Configure {
             ConfigurationPlanner.requireNoSecret(parameter);
         }

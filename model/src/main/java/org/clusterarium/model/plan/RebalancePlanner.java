@@ -1,8 +1,15 @@
 package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.clusterarium.model.plan.Balance.MoveReason;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
@@ -22,7 +29,7 @@ public final class RebalancePlanner {
     /**
      * A plan without steps if everything is in balance.
      *
-     * @throws ImpossiblePlanException if slots are open, the measure was not taken, a weight names no usable master, all weights are 0, or
+     * @throws RefusedException if slots are open, the measure was not taken, a weight names no usable master, all weights are 0, or
      *     one slot has so much of the load that moving others would hardly help
      */
     public static Plan plan(ClusterPicture picture, RebalanceRequest request) {
@@ -50,7 +57,7 @@ public final class RebalancePlanner {
         if (!proposal.moves().isEmpty() && !isDrained && relief < before * LEAST_RELIEF) {
             int slot = MoveReason.heaviest(proposal.load(), SlotSet.ALL);
             int percent = proposal.balance().percent(proposal.load().at(slot));
-            throw new ImpossiblePlanException(PlanObstacle.ONE_HOT_SLOT, Integer.toString(slot), percent);
+            throw new RefusedException(PlanObstacle.ONE_HOT_SLOT, Integer.toString(slot), percent);
         }
     }
 
@@ -81,7 +88,7 @@ public final class RebalancePlanner {
             weight += weights[i];
         }
         if (weight == 0) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_WEIGHT);
+            throw new RefusedException(PlanObstacle.NO_WEIGHT);
         }
         long[] shares = FairShares.of(total, weights, have);
         List<NodeId> ids = masters.stream().map(ClusterNode::id).toList();
@@ -128,8 +135,8 @@ public final class RebalancePlanner {
         SlotLoad load = picture.figures()
                 .load(measure)
                 .orElseThrow(() -> measure == Measure.TRAFFIC
-                        ? new ImpossiblePlanException(PlanObstacle.TRAFFIC_NOT_TOLD)
-                        : new ImpossiblePlanException(PlanObstacle.NOT_MEASURED, measure));
+                        ? new RefusedException(PlanObstacle.TRAFFIC_NOT_TOLD)
+                        : new RefusedException(PlanObstacle.NOT_MEASURED, measure));
         boolean isEmpty = slots.stream().allMatch(own -> load.sum(own) == 0);
         return isEmpty ? SlotLoad.UNIFORM : load;
     }
@@ -147,5 +154,40 @@ public final class RebalancePlanner {
             }
         }
         return true;
+    }
+
+    /**
+     * How load is to be shared, with the options of {@code redis-cli --cluster rebalance}.
+     *
+     * @param weights by master, 1 where absent; 0 drains the master
+     * @param thresholdPercent nothing moves while no master is further from its share than this; at least 0
+     * @param useEmptyMasters whether masters without slots take part
+     */
+    public record RebalanceRequest(
+            Measure measure, Map<NodeId, Double> weights, double thresholdPercent, boolean useEmptyMasters) {
+        /** redis-cli's {@code CLUSTER_MANAGER_REBALANCE_THRESHOLD}. */
+        public static final double DEFAULT_THRESHOLD_PERCENT = 2;
+
+        /** @throws RefusedException for a negative or endless weight or threshold */
+        public RebalanceRequest {
+            weights = Collections.unmodifiableMap(new TreeMap<>(weights));
+            weights.forEach((node, weight) -> {
+                if (!Double.isFinite(weight) || weight < 0) {
+                    throw new RefusedException(PlanObstacle.BAD_WEIGHT, weight, node);
+                }
+            });
+            if (!Double.isFinite(thresholdPercent) || thresholdPercent < 0) {
+                throw new RefusedException(PlanObstacle.BAD_THRESHOLD, thresholdPercent);
+            }
+        }
+
+        /** By slots, all masters alike, empty ones included. */
+        public static RebalanceRequest bySlots() {
+            return new RebalanceRequest(Measure.SLOTS, Map.of(), DEFAULT_THRESHOLD_PERCENT, true);
+        }
+
+        double weightOf(NodeId node) {
+            return weights.getOrDefault(node, 1.0);
+        }
     }
 }

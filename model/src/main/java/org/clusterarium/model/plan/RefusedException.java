@@ -1,6 +1,6 @@
 package org.clusterarium.model.plan;
 
-/** A server, or the state of things, does not allow what was asked for; the message says it in English. */
+/** A plan cannot be made, or work cannot begin or go on. Programs decide by its {@link #reason()}; the message is that reason in English. */
 public final class RefusedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -3,6 +3,10 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -16,7 +20,7 @@ public final class RemoveNodePlanner {
     private RemoveNodePlanner() {}
 
     /**
-     * @throws ImpossiblePlanException if the node is no member, owns slots and is dead, or no other master can take them
+     * @throws RefusedException if the node is no member, owns slots and is dead, or no other master can take them
      */
     public static Plan plan(ClusterPicture picture, RemoveNodeRequest request) {
         ClusterNode leaving = picture.member(request.node());
@@ -28,7 +32,7 @@ public final class RemoveNodePlanner {
         ClusterPicture drained = picture;
         if (!leaving.slots().isEmpty()) {
             if (!isAlive) {
-                throw new ImpossiblePlanException(PlanObstacle.DEAD_WITH_SLOTS, leaving.id());
+                throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, leaving.id());
             }
             picture.requireNoOpenSlots();
             drained = drain(plan, picture, request);
@@ -39,7 +43,7 @@ public final class RemoveNodePlanner {
                 .map(ClusterNode::id)
                 .toList();
         if (others.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_OTHER_NODE);
+            throw new RefusedException(PlanObstacle.NO_OTHER_NODE);
         }
         if (!leaving.slots().isEmpty()) {
             plan.add(new PlanStep.AwaitClients(leaving.id()));
@@ -60,10 +64,10 @@ public final class RemoveNodePlanner {
     /** Outside a cluster only replicas leave, and no node has to forget them. */
     private static Plan detach(ClusterPicture picture, ClusterNode leaving, boolean shutdown) {
         if (!leaving.isUsable()) {
-            throw new ImpossiblePlanException(PlanObstacle.UNREACHABLE, leaving.id());
+            throw new RefusedException(PlanObstacle.UNREACHABLE, leaving.id());
         }
-        NodeId master = leaving.masterId()
-                .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.IS_THE_MASTER, leaving.id()));
+        NodeId master =
+                leaving.masterId().orElseThrow(() -> new RefusedException(PlanObstacle.IS_THE_MASTER, leaving.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
         rehomeReplicas(plan, picture, leaving);
         plan.add(new PlanStep.Detach(leaving.id(), master));
@@ -75,7 +79,7 @@ public final class RemoveNodePlanner {
                 .filter(master -> !master.id().equals(request.node()))
                 .toList();
         if (takers.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_TAKER, request.node());
+            throw new RefusedException(PlanObstacle.NO_TAKER, request.node());
         }
         boolean onlyEmpty = takers.stream().allMatch(master -> master.slots().isEmpty());
         List<SlotMove> moves = RebalancePlanner.moves(
@@ -100,4 +104,13 @@ public final class RemoveNodePlanner {
             }
         }
     }
+
+    /**
+     * Which node leaves and what becomes of it.
+     *
+     * @param measure by which its slots are shared among the others
+     * @param hardReset whether it gets a new id, so that no node can take it for the old member
+     * @param shutdown whether its process is ended
+     */
+    public record RemoveNodeRequest(NodeId node, Measure measure, boolean hardReset, boolean shutdown) {}
 }

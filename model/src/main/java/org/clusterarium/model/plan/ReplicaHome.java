@@ -15,7 +15,7 @@ final class ReplicaHome {
 
     /**
      * @param except a master that is about to leave
-     * @throws ImpossiblePlanException if there is no master to follow
+     * @throws RefusedException if there is no master to follow
      */
     static NodeId choose(ClusterPicture picture, ClusterNode replica, Optional<NodeId> except) {
         String host = picture.hostOf(replica);
@@ -33,7 +33,7 @@ final class ReplicaHome {
                         .thenComparing(master -> -master.slots().size())
                         .thenComparing(ClusterNode::id))
                 .map(ClusterNode::id)
-                .orElseThrow(() -> new ImpossiblePlanException(PlanObstacle.NO_MASTER_TO_FOLLOW));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_MASTER_TO_FOLLOW));
     }
 
     private static List<ClusterNode> replicas(ClusterPicture picture, ClusterNode master, ClusterNode except) {

@@ -6,6 +6,8 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
 /**
@@ -26,7 +28,7 @@ public final class ReplicaPlacementPlanner {
      * @param nodes in the order in which a person named them
      * @param replicas wanted per master; nodes left over become extra replicas
      * @param seed of the optimiser; the same seed gives the same placement
-     * @throws ImpossiblePlanException for too few, too many or repeated nodes
+     * @throws RefusedException for too few, too many or repeated nodes
      */
     public static List<PlannedShard> place(List<Candidate> nodes, int replicas, long seed) {
         check(nodes, replicas);
@@ -45,18 +47,17 @@ public final class ReplicaPlacementPlanner {
 
     private static void check(List<Candidate> nodes, int replicas) {
         if (replicas < 0) {
-            throw new ImpossiblePlanException(PlanObstacle.NEGATIVE_REPLICAS, replicas);
+            throw new RefusedException(PlanObstacle.NEGATIVE_REPLICAS, replicas);
         }
         long needed = LEAST_MASTERS * (replicas + 1L);
         if (nodes.size() < needed) {
-            throw new ImpossiblePlanException(
-                    PlanObstacle.TOO_FEW_NODES, LEAST_MASTERS, replicas, needed, nodes.size());
+            throw new RefusedException(PlanObstacle.TOO_FEW_NODES, LEAST_MASTERS, replicas, needed, nodes.size());
         }
         if (nodes.size() > MOST_NODES) {
-            throw new ImpossiblePlanException(PlanObstacle.TOO_MANY_NODES, MOST_NODES, nodes.size());
+            throw new RefusedException(PlanObstacle.TOO_MANY_NODES, MOST_NODES, nodes.size());
         }
         if (nodes.stream().map(node -> node.address().hostAndPort()).distinct().count() < nodes.size()) {
-            throw new ImpossiblePlanException(PlanObstacle.NAMED_TWICE);
+            throw new RefusedException(PlanObstacle.NAMED_TWICE);
         }
     }
 
@@ -109,5 +110,25 @@ public final class ReplicaPlacementPlanner {
                 .or(() -> Optional.ofNullable(available.peekFirst()));
         elsewhere.ifPresent(available::remove);
         return elsewhere;
+    }
+
+    /**
+     * An empty node that may become part of a cluster.
+     *
+     * @param host what dies together: two candidates with the same text share a fate. redis-cli compares IP texts; labs whose hosts share
+     *     one address compare host names.
+     */
+    public record Candidate(NodeAddress address, String host) {
+        /** A candidate whose IP text stands for its host, as redis-cli takes it. */
+        public static Candidate of(NodeAddress address) {
+            return new Candidate(address, address.host());
+        }
+    }
+
+    /** A master to be, its slots and its replicas in the order in which they were assigned. */
+    public record PlannedShard(Candidate master, SlotRange slots, List<Candidate> replicas) {
+        public PlannedShard {
+            replicas = List.copyOf(replicas);
+        }
     }
 }

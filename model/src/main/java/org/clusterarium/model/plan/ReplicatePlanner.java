@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -14,30 +15,30 @@ public final class ReplicatePlanner {
 
     /**
      * @param master empty for the one that needs it most
-     * @throws ImpossiblePlanException if the node owns slots or keys, follows this master already, or the master is no living one
+     * @throws RefusedException if the node owns slots or keys, follows this master already, or the master is no living one
      */
     public static Plan plan(ClusterPicture picture, NodeId node, Optional<NodeId> master) {
         ClusterNode replica = picture.member(node);
         if (!replica.isUsable()) {
-            throw new ImpossiblePlanException(PlanObstacle.UNREACHABLE, node);
+            throw new RefusedException(PlanObstacle.UNREACHABLE, node);
         }
         if (replica.isMaster() && !replica.slots().isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.OWNS_SLOTS, node);
+            throw new RefusedException(PlanObstacle.OWNS_SLOTS, node);
         }
         if (!picture.topology().canFollow(replica)) {
-            throw new ImpossiblePlanException(PlanObstacle.HAS_REPLICAS, node);
+            throw new RefusedException(PlanObstacle.HAS_REPLICAS, node);
         }
         boolean hasSlots = picture.topology().has(Capability.SLOTS);
         if (hasSlots && replica.isMaster() && picture.factsOf(node).keys() > 0) {
-            throw new ImpossiblePlanException(PlanObstacle.HAS_KEYS, node);
+            throw new RefusedException(PlanObstacle.HAS_KEYS, node);
         }
         NodeId followed = master.map(id -> picture.usableMaster(id).id())
                 .orElseGet(() -> ReplicaHome.choose(picture, replica, Optional.empty()));
         if (followed.equals(node)) {
-            throw new ImpossiblePlanException(PlanObstacle.FOLLOWS_ITSELF, node);
+            throw new RefusedException(PlanObstacle.FOLLOWS_ITSELF, node);
         }
         if (replica.masterId().equals(Optional.of(followed))) {
-            throw new ImpossiblePlanException(PlanObstacle.FOLLOWS_ALREADY, followed);
+            throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
         }
         picture.requireWay(replica.address(), followed);
         return PlanBuilder.of(PlanKind.REPLICATE, picture)

@@ -2,7 +2,11 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -14,7 +18,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class ReshardPlanner {
     private ReshardPlanner() {}
 
-    /** @throws ImpossiblePlanException if slots are open, a node is no usable master, or there are fewer slots than asked for */
+    /** @throws RefusedException if slots are open, a node is no usable master, or there are fewer slots than asked for */
     public static Plan plan(ClusterPicture picture, ReshardRequest request) {
         picture.requireCluster();
         picture.requireNoOpenSlots();
@@ -36,7 +40,7 @@ public final class ReshardPlanner {
             }
         }
         if (!left.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_OWNER, left);
+            throw new RefusedException(PlanObstacle.NO_OWNER, left);
         }
         return moves;
     }
@@ -46,7 +50,7 @@ public final class ReshardPlanner {
         long[] have = sources.stream().mapToLong(node -> node.slots().size()).toArray();
         long available = java.util.Arrays.stream(have).sum();
         if (available < request.slots()) {
-            throw new ImpossiblePlanException(PlanObstacle.TOO_FEW_SLOTS, available, request.slots());
+            throw new RefusedException(PlanObstacle.TOO_FEW_SLOTS, available, request.slots());
         }
         double[] weights = java.util.Arrays.stream(have).asDoubleStream().toArray();
         long[] shares = FairShares.of(request.slots(), weights, new long[have.length]);
@@ -75,5 +79,39 @@ public final class ReshardPlanner {
                 request.sources().stream().map(picture::usableMaster).toList());
         sources.sort(ClusterNode.BY_LOWEST_SLOT);
         return sources;
+    }
+
+    /** Which slots go to a master. */
+    public sealed interface ReshardRequest {
+        NodeId target();
+
+        /** These slots, from their owners; those that the target has already stay. */
+        record Chosen(NodeId target, SlotSet slots) implements ReshardRequest {
+            /** @throws RefusedException without slots */
+            public Chosen {
+                if (slots.isEmpty()) {
+                    throw new RefusedException(PlanObstacle.NO_SLOTS);
+                }
+            }
+        }
+
+        /**
+         * So many slots, from each source in proportion to what it has.
+         *
+         * @param slots 1 … 16384
+         * @param sources empty for all other masters
+         */
+        record Number(NodeId target, int slots, List<NodeId> sources) implements ReshardRequest {
+            /** @throws RefusedException for a number out of range, or if the target is among the sources */
+            public Number {
+                sources = sources.stream().distinct().toList();
+                if (slots < 1 || slots > HashSlot.COUNT) {
+                    throw new RefusedException(PlanObstacle.BAD_NUMBER, slots);
+                }
+                if (sources.contains(target)) {
+                    throw new RefusedException(PlanObstacle.TARGET_IS_SOURCE, target);
+                }
+            }
+        }
     }
 }

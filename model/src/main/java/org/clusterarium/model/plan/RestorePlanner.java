@@ -1,12 +1,17 @@
 package org.clusterarium.model.plan;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.RdbVersions;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Brings the keys of a backup into an empty cluster of any size. */
@@ -18,25 +23,25 @@ public final class RestorePlanner {
     /**
      * @param databases that every node of the cluster has
      * @param withoutModules whether keys of modules are left out
-     * @throws ImpossiblePlanException if the cluster has keys, or cannot take all that the backup holds
+     * @throws RefusedException if the cluster has keys, or cannot take all that the backup holds
      */
     public static Plan plan(ClusterPicture picture, BackupContent content, int databases, boolean withoutModules) {
         picture.requireCluster();
         picture.requireNoOpenSlots();
         SlotSet covered = picture.topology().coveredSlots();
         if (!covered.equals(SlotSet.ALL)) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
+            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
         }
         if (!content.modules().isEmpty() && !withoutModules) {
             List<String> names = content.modules().entrySet().stream()
                     .map(type -> type.getKey() + " (" + type.getValue() + ")")
                     .toList();
-            throw new ImpossiblePlanException(PlanObstacle.RESTORE_MODULES, names);
+            throw new RefusedException(PlanObstacle.RESTORE_MODULES, names);
         }
         for (ClusterNode master : picture.usableMasters()) {
             requireFit(master, picture.factsOf(master.id()), content);
             if (content.databases() > databases) {
-                throw new ImpossiblePlanException(
+                throw new RefusedException(
                         PlanObstacle.NO_SUCH_DATABASE, master.id(), databases - 1, content.databases() - 1);
             }
         }
@@ -47,24 +52,60 @@ public final class RestorePlanner {
 
     private static void requireFit(ClusterNode master, NodeFacts facts, BackupContent content) {
         if (facts.keys() > 0) {
-            throw new ImpossiblePlanException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
+            throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
         }
         Optional<RdbVersions> known = ReportedVersion.named(facts.version()).flatMap(RdbVersions::of);
         for (Map.Entry<Integer, Long> form : content.versions().entrySet()) {
             int version = form.getKey();
             if (known.isPresent() && !known.get().takesKeysOf(new RdbVersions(version, version, version))) {
-                throw new ImpossiblePlanException(
+                throw new RefusedException(
                         PlanObstacle.RESTORE_TOO_NEW, master.id(), facts.version(), form.getValue(), version);
             }
         }
         long wanted = content.memoryOf(master.slots());
         long room = facts.maxMemoryBytes() - facts.usedMemoryBytes();
         if (facts.maxMemoryBytes() > 0 && wanted > room) {
-            throw new ImpossiblePlanException(
+            throw new RefusedException(
                     PlanObstacle.RESTORE_NO_ROOM,
                     master.id(),
                     Math.max(0, room / MEGABYTE),
                     (wanted + MEGABYTE - 1) / MEGABYTE);
+        }
+    }
+
+    /**
+     * What the files of a backup hold.
+     *
+     * @param folder with the files
+     * @param keys that have not expired, without those of modules
+     * @param versions how many keys there are for each version of the RDB format that a server must know to read them
+     * @param modules how many keys there are of each data type of a module
+     * @param databases one more than the highest number of a database that has keys
+     * @param memoryBytes that the keys took where they come from; an estimate
+     * @param bytes of the keys of each slot in the files
+     */
+    public record BackupContent(
+            String folder,
+            long keys,
+            SortedMap<Integer, Long> versions,
+            SortedMap<String, Long> modules,
+            int databases,
+            long memoryBytes,
+            List<Long> bytes) {
+        public BackupContent {
+            versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
+            modules = Collections.unmodifiableSortedMap(new TreeMap<>(modules));
+            bytes = List.copyOf(bytes);
+            if (bytes.size() != HashSlot.COUNT) {
+                throw new IllegalArgumentException("One number for each slot, not " + bytes.size());
+            }
+        }
+
+        /** Memory that the keys of some slots take, if their share is that in the files. */
+        long memoryOf(SlotSet slots) {
+            long all = bytes.stream().mapToLong(Long::longValue).sum();
+            double share = slots.stream().mapToLong(bytes::get).sum() / (double) Math.max(1, all);
+            return Math.round(memoryBytes * share);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.InstanceReport;
@@ -38,7 +39,7 @@ final class SentinelFailover {
      * Empty if no Sentinel watches the server.
      *
      * @param former master when its turn comes; in a plan of several failovers it need not be the one that Sentinels call so now
-     * @throws ImpossiblePlanException if they watch it under two names: each would get a failover of its own
+     * @throws RefusedException if they watch it under two names: each would get a failover of its own
      */
     static Optional<SentinelFailover> of(ClusterPicture picture, ClusterNode former) {
         SentinelReports reports = picture.watching().reports();
@@ -50,7 +51,7 @@ final class SentinelFailover {
 
     static void requireOneName(SentinelReports reports, String name, NodeAddress server) {
         reports.otherName(name, server).ifPresent(other -> {
-            throw new ImpossiblePlanException(PlanObstacle.WATCHED_TWICE, name, other);
+            throw new RefusedException(PlanObstacle.WATCHED_TWICE, name, other);
         });
     }
 

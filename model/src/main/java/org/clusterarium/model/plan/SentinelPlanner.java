@@ -2,6 +2,8 @@ package org.clusterarium.model.plan;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.DownState;
 import org.clusterarium.model.topology.MasterReport;
@@ -22,14 +24,14 @@ public final class SentinelPlanner {
         this.reports = picture.watching().reports();
         this.plan = PlanBuilder.of(PlanKind.SENTINEL, picture);
         if (reports.answering().isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NO_SENTINEL);
+            throw new RefusedException(PlanObstacle.NO_SENTINEL);
         }
     }
 
     /**
      * Lets the Sentinels forget replicas and Sentinels that are dead, one Sentinel after the other, so that there is a majority at every moment.
      *
-     * @throws ImpossiblePlanException if the master is not known, is down, or is failing over: there would be no failover any more
+     * @throws RefusedException if the master is not known, is down, or is failing over: there would be no failover any more
      */
     public static Plan forgetDead(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
@@ -38,7 +40,7 @@ public final class SentinelPlanner {
             boolean isCalm = one.master().instance().state() == DownState.UP
                     && one.master().failoverState().isEmpty();
             if (!isCalm) {
-                throw new ImpossiblePlanException(PlanObstacle.NO_RESET_NOW, name);
+                throw new RefusedException(PlanObstacle.NO_RESET_NOW, name);
             }
         }
         for (SentinelReports.Opinion one : opinions) {
@@ -67,13 +69,13 @@ public final class SentinelPlanner {
     /**
      * All Sentinels watch a master from now on.
      *
-     * @throws ImpossiblePlanException if they watch it under another name, or the quorum is below 1 or above their number
+     * @throws RefusedException if they watch it under another name, or the quorum is below 1 or above their number
      */
     public static Plan monitor(ClusterPicture picture, String name, NodeAddress master, int quorum) {
         SentinelPlanner planner = new SentinelPlanner(picture);
         List<NodeAddress> all = planner.reports.answering();
         if (quorum < 1 || quorum > all.size()) {
-            throw new ImpossiblePlanException(PlanObstacle.BAD_QUORUM, all.size(), quorum);
+            throw new RefusedException(PlanObstacle.BAD_QUORUM, all.size(), quorum);
         }
         SentinelFailover.requireOneName(planner.reports, name, master);
         for (SentinelReport one : planner.reports.all()) {
@@ -87,7 +89,7 @@ public final class SentinelPlanner {
     /**
      * No Sentinel watches the master any longer.
      *
-     * @throws ImpossiblePlanException if none does
+     * @throws RefusedException if none does
      */
     public static Plan remove(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
@@ -105,16 +107,16 @@ public final class SentinelPlanner {
     /**
      * All Sentinels get the same value of an option of SENTINEL SET.
      *
-     * @throws ImpossiblePlanException if the option is a password, which would stand in plans and journals, or a quorum above the number of Sentinels
+     * @throws RefusedException if the option is a password, which would stand in plans and journals, or a quorum above the number of Sentinels
      */
     public static Plan set(ClusterPicture picture, String name, String option, String value) {
         if (option.equalsIgnoreCase(PASSWORD)) {
-            throw new ImpossiblePlanException(PlanObstacle.SECRET_OPTION, option);
+            throw new RefusedException(PlanObstacle.SECRET_OPTION, option);
         }
         SentinelPlanner planner = new SentinelPlanner(picture);
         int all = planner.reports.all().size();
         if (option.equalsIgnoreCase(QUORUM) && value.matches("[0-9]{1,9}") && Integer.parseInt(value) > all) {
-            throw new ImpossiblePlanException(PlanObstacle.BAD_QUORUM, all, value);
+            throw new RefusedException(PlanObstacle.BAD_QUORUM, all, value);
         }
         for (SentinelReports.Opinion one : planner.opinions(name)) {
             String before = one.master().settings().byOption().getOrDefault(option, "");
@@ -130,7 +132,7 @@ public final class SentinelPlanner {
      * A replica takes over from the master of this name.
      *
      * @param replica empty for the one that the Sentinels would choose
-     * @throws ImpossiblePlanException as {@link FailoverPlanner} does
+     * @throws RefusedException as {@link FailoverPlanner} does
      */
     public static Plan failOver(ClusterPicture picture, String name, Optional<NodeId> replica) {
         SentinelPlanner planner = new SentinelPlanner(picture);
@@ -146,7 +148,7 @@ public final class SentinelPlanner {
     private List<SentinelReports.Opinion> opinions(String name) {
         List<SentinelReports.Opinion> opinions = reports.opinions(name);
         if (opinions.isEmpty()) {
-            throw new ImpossiblePlanException(PlanObstacle.NOT_WATCHED, name, String.join(", ", reports.masterNames()));
+            throw new RefusedException(PlanObstacle.NOT_WATCHED, name, String.join(", ", reports.masterNames()));
         }
         return opinions;
     }

@@ -15,11 +15,11 @@ public final class SlotAllocationPlanner {
     /**
      * One range per master, ascending.
      *
-     * @throws ImpossiblePlanException unless {@code 1 <= masters <= 16384}
+     * @throws RefusedException unless {@code 1 <= masters <= 16384}
      */
     public static List<SlotRange> allocate(int masters) {
         if (masters < 1 || masters > HashSlot.COUNT) {
-            throw new ImpossiblePlanException(PlanObstacle.BAD_MASTERS, HashSlot.COUNT, masters);
+            throw new RefusedException(PlanObstacle.BAD_MASTERS, HashSlot.COUNT, masters);
         }
         List<SlotRange> ranges = new ArrayList<>(masters);
         float slotsPerNode = HashSlot.COUNT / (float) masters;

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.parse.RdbVersions;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -54,15 +54,7 @@ final class SlotDamage {
 
     /** Slots that are open, that no answering node claims, or that more than one claims. */
     SlotSet slotsInQuestion() {
-        SlotSet claimed = SlotSet.EMPTY;
-        SlotSet twice = SlotSet.EMPTY;
-        for (ClusterNode master : masters.values()) {
-            twice = twice.plus(claimed.and(master.slots()));
-            claimed = claimed.plus(master.slots());
-        }
-        TreeSet<Integer> open = new TreeSet<>(migrating.keySet());
-        open.addAll(importing.keySet());
-        return SlotSet.ALL.minus(claimed).plus(twice).plus(SlotSet.ofSlots(open));
+        return SlotHoldings.slotsInQuestion(views);
     }
 
     /**

@@ -2,7 +2,7 @@ package org.clusterarium.model.preview;
 
 import java.util.List;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.SlotFigures;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 
 /**
  * What a look at the slots that a plan moves has shown.

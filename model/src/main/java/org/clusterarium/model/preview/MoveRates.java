@@ -92,4 +92,16 @@ public record MoveRates(
         double seconds = Math.max(keys / keysPerSecond, bytes / bytesPerSecond);
         return Math.round(seconds * 1_000 + slots * millisPerSlot);
     }
+
+    /** How long something will take, in milliseconds; a range where nothing like it was measured here yet. */
+    public record Estimate(long leastMillis, long mostMillis) {
+        public boolean isRange() {
+            return leastMillis < mostMillis;
+        }
+
+        /** The same if it takes at least so long. */
+        public Estimate atLeast(long millis) {
+            return new Estimate(Math.max(leastMillis, millis), Math.max(mostMillis, millis));
+        }
+    }
 }

@@ -14,10 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.Projection;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.preview.MoveRates.Estimate;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -208,4 +209,34 @@ public record PlanPreview(
             return OptionalLong.of(Math.max(0, held));
         }
     }
+
+    /**
+     * One move with what it carries.
+     *
+     * @param keys empty if they were not counted
+     * @param bytes empty if they were not measured
+     * @param millis estimate, by what is known
+     */
+    public record MovePreview(SlotMove move, OptionalLong keys, OptionalLong bytes, long millis) {}
+
+    /**
+     * A node before and after a plan.
+     *
+     * @param before empty for a newcomer
+     * @param after empty for one that leaves
+     */
+    public record NodeChange(NodeId node, Optional<NodeState> before, Optional<NodeState> after) {
+        public boolean isChanged() {
+            return !before.equals(after);
+        }
+    }
+
+    /**
+     * A node as it is, or will be.
+     *
+     * @param master its master; empty for a master
+     * @param keys of a master; empty if it did not tell, or if the keys that move were not counted
+     * @param bytes memory that a master uses; empty as keys
+     */
+    public record NodeState(Optional<NodeId> master, SlotSet slots, OptionalLong keys, OptionalLong bytes) {}
 }

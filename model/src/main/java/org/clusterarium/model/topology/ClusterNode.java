@@ -145,4 +145,9 @@ public record ClusterNode(
     public boolean isUsable() {
         return !has(NodeFlag.FAIL) && !has(NodeFlag.PFAIL) && !has(NodeFlag.HANDSHAKE) && !has(NodeFlag.NOADDR);
     }
+
+    /** The slots that it has marked as migrating or importing. */
+    public SlotSet markedSlots() {
+        return SlotSet.ofSlots(openSlots.stream().map(OpenSlot::slot).toList());
+    }
 }

@@ -1,6 +1,6 @@
 package org.clusterarium.model.watch;
 
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 
 /** Measures what slots hold as long as a view shows it; the servers are asked nothing otherwise. */
 public interface SlotGauge {

@@ -2,7 +2,7 @@ package org.clusterarium.model.watch;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 

@@ -6,6 +6,7 @@ import static org.clusterarium.model.plan.Clusters.id;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterNode;

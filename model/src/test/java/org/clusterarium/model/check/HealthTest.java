@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership.Gap;
 import org.clusterarium.model.check.Membership.Lack;
 import org.clusterarium.model.topology.ClusterNode;

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.TroubleKind;
@@ -164,7 +166,7 @@ class OddStatesTest {
         assertThat(ofFirstMaster("role:master\r\nloading:1\r\n"))
                 .containsExactly(new ReplicaFinding.RefusesCommands(id(0), "LOADING", true));
         List<Finding> silent = List.of(new Finding.NotAsked(id(0)), new Finding.NotAsked(id(3)));
-        List<Finding> told = RefusalCheck.with(
+        List<Finding> told = WriteCheck.withRefusals(
                 silent,
                 HEALTHY,
                 List.of(
@@ -182,7 +184,7 @@ class OddStatesTest {
     void behindAnAddressMapAServerIsKnownByWhereItIsReached() {
         NodeAddress reached = NodeAddress.of("127.0.0.1", 7_001);
         NodeAddress announced = HEALTHY.node(id(0)).orElseThrow().address();
-        assertThat(RefusalCheck.with(
+        assertThat(WriteCheck.withRefusals(
                         List.of(new Finding.NotAsked(id(0))),
                         HEALTHY,
                         List.of(new Trouble(reached, TroubleKind.BUSY, "BUSY Redis is busy", 0)),

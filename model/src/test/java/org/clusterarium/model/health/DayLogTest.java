@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.junit.jupiter.api.Test;
 

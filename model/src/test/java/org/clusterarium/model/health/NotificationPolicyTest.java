@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;

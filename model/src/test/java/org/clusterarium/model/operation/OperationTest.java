@@ -15,23 +15,29 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.clusterarium.model.Seeds;
-import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationJournal.JournalEntry;
+import org.clusterarium.model.operation.OperationState.MoveConcurrency;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverPlanner;
-import org.clusterarium.model.plan.FailoverRequest;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner;
-import org.clusterarium.model.plan.RebalanceRequest;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -90,17 +96,17 @@ class OperationTest {
             MoveConcurrency lanes = new MoveConcurrency(1, 1 + random.nextInt(3));
             OperationState state = OperationState.of(operation);
             StringBuilder text = new StringBuilder();
-            JournalCodec.writeHeader(operation, text);
+            OperationJournal.writeHeader(operation, text);
             List<JournalEntry> entries = new ArrayList<>();
             for (int i = 0; i < events && state.phase() != OperationPhase.DONE; i++) {
                 OperationEvent event = event(state, lanes, random);
                 state = state.after(event);
                 JournalEntry entry = new JournalEntry(1_000 + i, event);
-                JournalCodec.write(entry, text);
+                OperationJournal.write(entry, text);
                 entries.add(entry);
                 assertNoNodeIsOverloaded(state, lanes);
             }
-            OperationJournal journal = JournalCodec.read(new StringReader(text.toString()));
+            OperationJournal journal = OperationJournal.read(new StringReader(text.toString()));
             assertThat(journal.entries()).isEqualTo(entries);
             assertThat(journal.torn()).isFalse();
             assertThat(journal.operation().plan()).isEqualTo(operation.plan());
@@ -108,7 +114,7 @@ class OperationTest {
             assertThat(journal.operation().undo()).isEqualTo(operation.undo());
             assertThat(journal.state().phase()).isEqualTo(state.phase());
             String torn = text.substring(0, text.length() - 1 - random.nextInt(3));
-            OperationJournal cut = JournalCodec.read(new StringReader(torn));
+            OperationJournal cut = OperationJournal.read(new StringReader(torn));
             assertThat(cut.torn()).isTrue();
             assertThat(cut.entries()).isEqualTo(entries.subList(0, entries.size() - 1));
         });
@@ -117,15 +123,15 @@ class OperationTest {
     @Test
     void aJournalThatLiesIsRefused() throws IOException {
         StringBuilder header = new StringBuilder();
-        JournalCodec.writeHeader(rebalance(), header);
+        OperationJournal.writeHeader(rebalance(), header);
         for (String line : List.of(
                 "5 done 0", "5 begun 99", "5 began 0", "x begun 0", "5 begun", "5 pause 3", "5 begun 0\n6 begun 0")) {
             assertThatExceptionOfType(MalformedTextException.class)
-                    .isThrownBy(() -> JournalCodec.read(new StringReader(header + line + "\n")))
+                    .isThrownBy(() -> OperationJournal.read(new StringReader(header + line + "\n")))
                     .withMessageContaining("Journal, line ");
         }
         assertThatExceptionOfType(MalformedTextException.class)
-                .isThrownBy(() -> JournalCodec.read(new StringReader(header.substring(0, header.length() / 2))));
+                .isThrownBy(() -> OperationJournal.read(new StringReader(header.substring(0, header.length() / 2))));
     }
 
     @Test

@@ -10,6 +10,9 @@ import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -35,8 +38,7 @@ class CreatePlannerTest {
     @Test
     void asManyMastersAsSlotsGetOneEach() {
         assertThat(SlotAllocationPlanner.allocate(16_384)).allMatch(range -> range.size() == 1);
-        assertThatExceptionOfType(ImpossiblePlanException.class)
-                .isThrownBy(() -> SlotAllocationPlanner.allocate(16_385));
+        assertThatExceptionOfType(RefusedException.class).isThrownBy(() -> SlotAllocationPlanner.allocate(16_385));
     }
 
     @Test
@@ -48,7 +50,7 @@ class CreatePlannerTest {
             long seed = random.nextLong();
             List<Candidate> nodes = candidates(hosts);
             if (nodes.size() < 3 * (replicas + 1)) {
-                assertThatExceptionOfType(ImpossiblePlanException.class)
+                assertThatExceptionOfType(RefusedException.class)
                         .isThrownBy(() -> CreatePlanner.plan(empty(nodes), replicas, seed));
                 return;
             }
@@ -121,11 +123,11 @@ class CreatePlannerTest {
     @Test
     void aNodeNamedTwiceIsRefused() {
         Candidate node = Candidate.of(NodeAddress.of("10.0.0.1", 7_000));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> CreatePlanner.plan(empty(List.of(node, node, node)), 0, 1))
-                .withMessage("A node was named twice");
+                .withMessage("A node was named twice.");
         EmptyNode copied = empty(List.of(node)).get(0);
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> CreatePlanner.plan(List.of(copied, copied, copied), 0, 1))
                 .withMessageContaining("same id");
     }

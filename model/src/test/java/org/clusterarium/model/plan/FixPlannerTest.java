@@ -11,7 +11,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.check.NodeView;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -245,7 +250,7 @@ class FixPlannerTest {
 
     private static FixPlan fix(SlotTables cluster) {
         ClusterObservation observation = ClusterObservation.of(cluster.views());
-        SlotSet slots = FixPlanner.slotsInQuestion(observation);
+        SlotSet slots = SlotHoldings.slotsInQuestion(observation.views());
         return FixPlanner.plan(new FixRequest(observation, cluster.holdings(slots), Set.of()));
     }
 

@@ -15,6 +15,11 @@ import java.util.TreeMap;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -44,7 +49,7 @@ class MembershipPlannersTest {
         assertThat(AddNodePlanner.asMaster(picture, NEWCOMER, Optional.empty()).moves())
                 .isEmpty();
         EmptyNode member = new EmptyNode(id(1), NEWCOMER.address(), NEWCOMER.host());
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> AddNodePlanner.asMaster(picture, member, Optional.empty()));
     }
 
@@ -52,7 +57,7 @@ class MembershipPlannersTest {
     void oneFreshNodeIsNoCluster() {
         ClusterPicture fresh = ClusterPicture.of(new ClusterTopology(
                 Shape.CLUSTER, List.of(Clusters.fresh(3, 0, 0).nodes().get(0).withSlots(SlotSet.EMPTY))));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> AddNodePlanner.asMaster(fresh, NEWCOMER, Optional.empty()))
                 .withMessageContaining("does not belong to a cluster yet");
     }
@@ -106,7 +111,7 @@ class MembershipPlannersTest {
     @Test
     void aDeadOwnerCannotBeRemovedButADeadReplicaCan() {
         ClusterTopology topology = Clusters.failed(Clusters.fresh(3, 0, 1), id(1));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RemoveNodePlanner.plan(
                         ClusterPicture.of(topology), new RemoveNodeRequest(id(1), Measure.SLOTS, false, false)))
                 .withMessageContaining("Fail over");
@@ -135,7 +140,7 @@ class MembershipPlannersTest {
                 .describedAs("a dead master's links are all down; what counts is who has most")
                 .isEqualTo(new PlanStep.Failover(id(6), id(0), FailoverMode.FORCE));
         ClusterTopology noMajority = Clusters.failed(dead, id(1));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> failover(noMajority, facts, false))
                 .withMessageContaining("1 of 3 masters can vote");
         assertThat(failover(noMajority, facts, true))
@@ -205,11 +210,11 @@ class MembershipPlannersTest {
 
     @Test
     void maintenanceNeedsAReplicaElsewhereAndAllMastersAlive() {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() ->
                         MaintenancePlanner.plan(ClusterPicture.of(Clusters.fresh(3, 0, 0)), List.of("10.0.0.1"), false))
                 .withMessageContaining("no replica on another host");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> MaintenancePlanner.plan(
                         ClusterPicture.of(Clusters.failed(Clusters.fresh(3, 0, 1), id(1))), List.of(), false))
                 .withMessageContaining("already down");
@@ -220,7 +225,7 @@ class MembershipPlannersTest {
                         .steps())
                 .as("a dead replica stops nobody")
                 .isNotEmpty();
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() ->
                         MaintenancePlanner.plan(ClusterPicture.of(Clusters.fresh(3, 0, 1)), List.of("nowhere"), false))
                 .withMessageContaining("nowhere");
@@ -257,13 +262,13 @@ class MembershipPlannersTest {
                         new PlanStep.SaveData(id(5), id(2)),
                         new PlanStep.SaveTopology());
         ClusterPicture broken = ClusterPicture.of(Clusters.failed(topology, id(0)));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ImportPlanner.plan(broken, standalone, FIRST, true, false))
                 .withMessageContaining("[0-5460]");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> BackupPlanner.plan(broken, false))
                 .withMessageContaining("would be incomplete");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() ->
                         ImportPlanner.plan(picture, topology.nodes().get(0).address(), FIRST, true, false))
                 .withMessageContaining("node of this cluster");
@@ -280,7 +285,7 @@ class MembershipPlannersTest {
     }
 
     private static void assertRefused(ClusterPicture picture, NodeId node, NodeId master, String reason) {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ReplicatePlanner.plan(picture, node, Optional.of(master)))
                 .withMessageContaining(reason);
     }

@@ -12,10 +12,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -70,7 +75,7 @@ class OutsideClusterTest {
         ClusterTopology chain = new ClusterTopology(
                 Shape.REPLICATION,
                 List.of(server(0, Optional.empty()), server(1, Optional.of(MASTER)), server(2, Optional.of(id(1)))));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() ->
                         FailoverPlanner.plan(picture(chain), new FailoverRequest(id(1), Optional.of(id(2)), false)))
                 .withMessageContaining("follow the master first");
@@ -109,7 +114,7 @@ class OutsideClusterTest {
         Plan plan = ReplicatePlanner.plan(picture, MASTER, Optional.empty());
         assertThat(plan.steps()).first().isEqualTo(new PlanStep.Replicate(MASTER, id(1)));
         assertThat(risks(picture, plan)).first().isEqualTo(new Risk.KeysDropped(MASTER, id(1), 100));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .as("its replica would be left alone")
                 .isThrownBy(() -> ReplicatePlanner.plan(picture, id(1), Optional.of(MASTER)));
     }
@@ -189,7 +194,7 @@ class OutsideClusterTest {
                         SlotSet.EMPTY,
                         List.of())));
         EmptyNode newcomer = new EmptyNode(id(5), new NodeAddress("10.0.0.5", 6_379, 0), "10.0.0.5");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> AddNodePlanner.asReplica(picture(alone), newcomer, Optional.empty()))
                 .withMessageContaining("network address");
     }
@@ -212,7 +217,7 @@ class OutsideClusterTest {
 
     @Test
     void whatIsAboutSlotsIsImpossible() {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RebalancePlanner.plan(PICTURE, RebalanceRequest.bySlots()))
                 .withMessageContaining("not a cluster");
         assertThat(BackupPlanner.plan(PICTURE, true).steps()).containsExactly(new PlanStep.SaveData(id(2), MASTER));

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -64,7 +67,7 @@ class PlanDraftTest {
         ClusterPicture picture = ClusterPicture.of(topology);
         SlotSet all = topology.node(id(0)).orElseThrow().slots();
         PlanDraft follow = PlanDraft.EMPTY.withReplica(id(0), id(1));
-        assertThatExceptionOfType(ImpossiblePlanException.class).isThrownBy(() -> follow.plan(picture));
+        assertThatExceptionOfType(RefusedException.class).isThrownBy(() -> follow.plan(picture));
 
         Plan plan = follow.withSlots(id(1), all).plan(picture);
 

@@ -18,6 +18,14 @@ import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.RightTrial;
+import org.clusterarium.model.plan.Balance.MoveReason;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -191,11 +199,11 @@ class PlanFileTest {
 
     private static String text(Plan plan) throws IOException {
         StringBuilder out = new StringBuilder();
-        PlanCodec.PLANS.write(plan, out);
+        Plan.file().write(plan, out);
         return out.toString();
     }
 
     private static Plan read(String text) throws IOException {
-        return PlanCodec.PLANS.read(new StringReader(text));
+        return Plan.file().read(new StringReader(text));
     }
 }

@@ -10,6 +10,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.plan.Balance.MoveReason;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -181,7 +185,7 @@ class RebalancePlannerTest {
 
     @Test
     void thousandsOfSlotsDoNotMoveForNextToNothing() {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> reason(Clusters.fresh(2, 0, 0), 866, 97))
                 .withMessageContaining("866")
                 .withMessageContaining("97 %");
@@ -218,15 +222,15 @@ class RebalancePlannerTest {
         ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 1, 0));
         assertThat(RebalancePlanner.plan(picture, new RebalanceRequest(Measure.SLOTS, Map.of(), 2, false)))
                 .matches(Plan::isEmpty);
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(
                         () -> RebalancePlanner.plan(picture, new RebalanceRequest(Measure.KEYS, Map.of(), 2, false)))
                 .withMessageContaining("not measured");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RebalancePlanner.plan(
                         picture, new RebalanceRequest(Measure.SLOTS, Map.of(id(99), 2.0), 2, false)))
                 .withMessageContaining("No such node");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> new RebalanceRequest(Measure.SLOTS, Map.of(id(0), Double.NaN), 2, false));
     }
 
@@ -238,7 +242,7 @@ class RebalancePlannerTest {
         ClusterTopology open = new ClusterTopology(
                 Shape.CLUSTER,
                 List.of(first, topology.nodes().get(1), topology.nodes().get(2)));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RebalancePlanner.plan(ClusterPicture.of(open), RebalanceRequest.bySlots()))
                 .withMessageContaining("Slot 7 is still open");
     }

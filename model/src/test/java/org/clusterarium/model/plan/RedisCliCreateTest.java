@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,7 +43,7 @@ class RedisCliCreateTest {
     @MethodSource("runs")
     void slotsAndReplicasAreThoseOfRedisCli(Run run) {
         if (run.output().contains("*** ERROR")) {
-            assertThatExceptionOfType(ImpossiblePlanException.class)
+            assertThatExceptionOfType(RefusedException.class)
                     .isThrownBy(() -> CreatePlanner.plan(CreatePlannerTest.empty(run.nodes()), run.replicas(), 1))
                     .withMessageContaining("at least 3 masters")
                     .withMessageContaining("6 nodes");

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -28,7 +30,7 @@ class ReshardPlannerTest {
             int available = 16_384 - topology.node(id(0)).orElseThrow().slots().size();
             ReshardRequest request = new ReshardRequest.Number(id(0), wanted, List.of());
             if (wanted > available) {
-                assertThatExceptionOfType(ImpossiblePlanException.class)
+                assertThatExceptionOfType(RefusedException.class)
                         .isThrownBy(() -> ReshardPlanner.plan(picture, request))
                         .withMessageContaining("" + available);
                 return;
@@ -94,14 +96,14 @@ class ReshardPlannerTest {
                                 : node)
                         .toList());
         assertRefused(ClusterPicture.of(withHole), new ReshardRequest.Chosen(id(1), some), "[0-9]");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> new ReshardRequest.Number(id(0), 16_385, List.of()));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> new ReshardRequest.Number(id(0), 5, List.of(id(0))));
     }
 
     private static void assertRefused(ClusterPicture picture, ReshardRequest request, String reason) {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ReshardPlanner.plan(picture, request))
                 .withMessageContaining(reason);
     }

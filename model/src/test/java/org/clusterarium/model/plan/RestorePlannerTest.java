@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,7 @@ class RestorePlannerTest {
     }
 
     private static void assertRefused(ClusterPicture cluster, BackupContent content, String reason) {
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RestorePlanner.plan(cluster, content, 1, false))
                 .withMessageContaining(reason);
     }

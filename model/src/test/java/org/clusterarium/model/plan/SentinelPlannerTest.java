@@ -12,6 +12,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -52,10 +53,10 @@ class SentinelPlannerTest {
     @Test
     void serversWithTwoNamesAreNotFailedOver() {
         ClusterPicture twice = picture(new Sentinels(3).alsoAs("cache", new Sentinels(3)));
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> SentinelPlanner.failOver(twice, NAME, Optional.empty()))
                 .withMessageContaining("two names");
-        assertThatExceptionOfType(ImpossiblePlanException.class)
+        assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> SentinelPlanner.monitor(picture(new Sentinels(3)), "cache", Sentinels.server(1), 2))
                 .withMessageContaining("two names");
     }
@@ -132,7 +133,7 @@ class SentinelPlannerTest {
                 .as("replicas that never take over are not waited for")
                 .containsExactly(new SentinelStep.Reset(NAME, Sentinels.sentinel(1), 0, 0));
         ClusterPicture down = picture(new Sentinels(3).master("s_down,master"));
-        assertThatThrownBy(() -> SentinelPlanner.forgetDead(down, NAME)).isInstanceOf(ImpossiblePlanException.class);
+        assertThatThrownBy(() -> SentinelPlanner.forgetDead(down, NAME)).isInstanceOf(RefusedException.class);
     }
 
     /** Its own configuration makes the old master a master again when it starts. A dead replica that followed the present one comes back as such. */
@@ -169,10 +170,10 @@ class SentinelPlannerTest {
                 .startsWith(new SentinelStep.Set(NAME, "quorum", "3", "2", ALL.getFirst()));
         assertThat(SentinelPlanner.set(picture, NAME, "quorum", "2").steps()).isEmpty();
         assertThatThrownBy(() -> SentinelPlanner.set(picture, NAME, "auth-pass", "x"))
-                .isInstanceOf(ImpossiblePlanException.class)
+                .isInstanceOf(RefusedException.class)
                 .hasMessageNotContaining(" x");
         assertThatThrownBy(() -> SentinelPlanner.remove(picture, "other"))
-                .isInstanceOf(ImpossiblePlanException.class)
+                .isInstanceOf(RefusedException.class)
                 .hasMessageContaining(NAME);
     }
 }

@@ -9,20 +9,19 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.FixPlanner;
-import org.clusterarium.model.plan.Measure;
-import org.clusterarium.model.plan.SlotFigures;
-import org.clusterarium.model.plan.SlotHoldings;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -71,7 +70,7 @@ final class StandingLook {
                 .filter(master -> !facts.containsKey(master.id()))
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
-        FixPlanner.slotsInQuestion(ClusterObservation.of(views)).minus(ofDead).stream()
+        SlotHoldings.slotsInQuestion(views).minus(ofDead).stream()
                 .forEach(slot -> merged.masters().forEach(master -> askHolding(master, slot)));
         for (ClusterNode master : merged.masters()) {
             count(master, keysWanted, bytesWanted);

@@ -13,7 +13,7 @@ import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabFormation;
 import org.clusterarium.simulator.lab.LabOptions;

@@ -3,9 +3,9 @@ package org.clusterarium.simulator.scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.plan.Candidate;
-import org.clusterarium.model.plan.PlannedShard;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -30,7 +30,7 @@ public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards
     /**
      * Plans the cluster.
      *
-     * @throws org.clusterarium.model.plan.ImpossiblePlanException if the nodes are too few
+     * @throws org.clusterarium.model.plan.RefusedException if the nodes are too few
      */
     public static ClusterLayout plan(List<Candidate> nodes, int replicas) {
         return new ClusterLayout(

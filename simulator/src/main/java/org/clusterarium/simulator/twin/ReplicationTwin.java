@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.plan.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;

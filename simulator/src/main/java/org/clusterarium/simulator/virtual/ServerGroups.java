@@ -2,7 +2,7 @@ package org.clusterarium.simulator.virtual;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.clusterarium.model.plan.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;

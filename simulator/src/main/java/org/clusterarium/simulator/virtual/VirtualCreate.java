@@ -10,9 +10,9 @@ import org.clusterarium.model.console.ReplyText;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.Candidate;
-import org.clusterarium.model.plan.ImpossiblePlanException;
-import org.clusterarium.model.plan.PlannedShard;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.scenario.ClusterLayout;
 
@@ -48,7 +48,7 @@ final class VirtualCreate {
                 .toList();
         try {
             layout = ClusterLayout.plan(candidates, replicas);
-        } catch (ImpossiblePlanException tooFew) {
+        } catch (RefusedException tooFew) {
             throw new IllegalArgumentException(tooFew.getMessage(), tooFew);
         }
     }

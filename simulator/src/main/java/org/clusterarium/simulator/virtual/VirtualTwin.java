@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directive;
 import org.clusterarium.embeddednode.config.ServerVersion;
-import org.clusterarium.model.plan.Candidate;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.engine.CoreFactory;

@@ -14,7 +14,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;

@@ -2,9 +2,9 @@ package org.clusterarium.views.doctor;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.check.Area;
 import org.clusterarium.model.check.Finding.Severity;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.topology.NodeId;
 
 /**

@@ -1,6 +1,6 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.views.control.Pill.Tone;
 import org.kordamp.ikonli.javafx.FontIcon;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.words.FindingWords;

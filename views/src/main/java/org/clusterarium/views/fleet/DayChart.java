@@ -5,7 +5,7 @@ import java.util.Locale;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polyline;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.DayLog;
 
 /** The commands per second of the last 24 hours as a line. Below it, times in which the deployment was not fine are marked. */

@@ -15,7 +15,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.check.BeliefMatrix;
-import org.clusterarium.model.check.Convergence;
+import org.clusterarium.model.check.ConvergenceHistory.Convergence;
 import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.FrameTimer;

@@ -2,7 +2,7 @@ package org.clusterarium.views.operation;
 
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 
 /** A look at the cluster that the user waits for, and can call off. */
 public final class AwaitedLook implements SurveyProgress {

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.operation.KeysLeft;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
-import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -99,7 +99,7 @@ public final class RunningOperationViewModel {
             lookForKeysLeft(now.map(OperationProgress::state)
                     .filter(state -> state.phase() == OperationPhase.DONE)
                     .map(OperationState::operation)
-                    .filter(operation -> KeysLeft.arePossible(operation.plan()))
+                    .filter(operation -> operation.plan().mayLeaveStrayKeys())
                     .map(Operation::id));
         }
     }
@@ -114,7 +114,7 @@ public final class RunningOperationViewModel {
             port().ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                     .thenAccept(survey -> windowThread.execute(() -> {
                         if (done.equals(repaired)) {
-                            keysLeft.set(KeysLeft.in(survey));
+                            keysLeft.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
                         }
                     })));
         }

@@ -15,19 +15,19 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.RecoveryAdvisor;
-import org.clusterarium.model.operation.SurveyProgress;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.DeploymentIdentity;
-import org.clusterarium.model.plan.ImpossiblePlanException;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -72,7 +72,7 @@ public final class StagedPlanViewModel {
 
     /** What shall become of the plan after a fresh look at the cluster. */
     private interface PlanEdit {
-        /** @throws ImpossiblePlanException why it cannot be planned */
+        /** @throws RefusedException why it cannot be planned */
         Optional<Plan> apply(Optional<Plan> plan, ClusterSurvey seen);
     }
 
@@ -170,7 +170,7 @@ public final class StagedPlanViewModel {
             Plan back = RecoveryAdvisor.advise(operation, seen.observation().views())
                     .rollBack();
             if (back.isEmpty()) {
-                throw new ImpossiblePlanException(PlanObstacle.NOTHING_TO_UNDO);
+                throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
             }
             return Optional.of(withWholeMoves(back));
         });
@@ -330,7 +330,7 @@ public final class StagedPlanViewModel {
         for (PlanEdit edit : List.copyOf(wishes)) {
             try {
                 now = edit.apply(now, seen).filter(plan -> !plan.isEmpty());
-            } catch (ImpossiblePlanException e) {
+            } catch (RefusedException e) {
                 problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, e)));
             } catch (NotCombinable e) {
                 problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NOT_COMBINABLE, "")));

@@ -13,7 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
-import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;

@@ -1,7 +1,6 @@
 package org.clusterarium.views.operation;
 
 import java.util.Optional;
-import org.clusterarium.model.plan.ImpossiblePlanException;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.Failures;
@@ -33,10 +32,7 @@ public record StagingProblem(Kind kind, String detail, Optional<Reason> reason) 
 
     static StagingProblem of(Kind kind, Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof ImpossiblePlanException impossible
-                && impossible.reason().isPresent()) {
-            return new StagingProblem(kind, "", impossible.reason());
-        }
+
         if (cause instanceof RefusedException refused) {
             return new StagingProblem(kind, "", Optional.of(refused.reason()));
         }

@@ -10,10 +10,10 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.ImpossiblePlanException;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
@@ -91,9 +91,9 @@ public final class SentinelViewModel {
     private void stage(Function<ClusterSurvey, Plan> planner, ClusterSurvey survey) {
         try {
             stage.accept(planner.apply(survey), survey);
-        } catch (ImpossiblePlanException impossible) {
+        } catch (RefusedException impossible) {
             NodeNames names = NodeNames.of(moment.snapshot().get());
-            problem.set(Optional.of(new PlanWords(texts.locale(), names::of).impossible(impossible)));
+            problem.set(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.FrameView;

@@ -3,7 +3,7 @@ package org.clusterarium.views.slotmap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.theme.Token;
 

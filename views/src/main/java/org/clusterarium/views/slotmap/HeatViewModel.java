@@ -7,7 +7,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SlotGauge;
 import org.clusterarium.views.moment.MomentViewModel;

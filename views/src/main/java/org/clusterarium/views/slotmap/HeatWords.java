@@ -1,7 +1,7 @@
 package org.clusterarium.views.slotmap;
 
 import java.util.Locale;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;

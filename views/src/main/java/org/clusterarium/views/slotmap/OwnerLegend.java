@@ -14,7 +14,7 @@ import javafx.scene.input.MouseDragEvent;
 import javafx.scene.layout.Pane;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.NodeGlyph;

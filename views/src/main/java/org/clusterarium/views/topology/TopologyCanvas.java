@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.scene.canvas.GraphicsContext;
 import org.clusterarium.model.deployment.ProbeReport;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;

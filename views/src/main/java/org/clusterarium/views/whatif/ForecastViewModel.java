@@ -23,7 +23,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.Histogram;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeFlag;

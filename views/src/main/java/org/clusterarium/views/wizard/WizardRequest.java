@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.value.ObservableValue;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.views.words.Messages;
 
 /**
@@ -45,7 +45,7 @@ public abstract class WizardRequest {
 
     /**
      * Reads the choices, on the window's thread; what it hands back plans from them, on any thread, and may fail with an
-     * {@link org.clusterarium.model.plan.ImpossiblePlanException}.
+     * {@link org.clusterarium.model.plan.RefusedException}.
      */
     protected abstract Supplier<WizardDraft> drafting(WizardSubject looked);
 

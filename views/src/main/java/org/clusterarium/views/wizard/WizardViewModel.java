@@ -17,11 +17,10 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.operation.SurveyProgress;
-import org.clusterarium.model.plan.ImpossiblePlanException;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
@@ -213,8 +212,8 @@ public final class WizardViewModel {
                 return new Told(draft, Optional.of(teller.tell(plan, preview)));
             }
             return new Told(draft, Optional.empty());
-        } catch (ImpossiblePlanException impossible) {
-            String words = new PlanWords(language, subject::nameOf).impossible(impossible);
+        } catch (RefusedException impossible) {
+            String words = new PlanWords(language, subject::nameOf).reason(impossible.reason());
             return new Told(new WizardDraft.Problem(blamed, words), Optional.empty());
         }
     }

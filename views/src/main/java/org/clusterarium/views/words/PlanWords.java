@@ -5,14 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.model.plan.Balance;
-import org.clusterarium.model.plan.ImpossiblePlanException;
-import org.clusterarium.model.plan.Measure;
-import org.clusterarium.model.plan.MoveReason;
+import org.clusterarium.model.plan.Balance.MoveReason;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.plan.SlotMove;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
@@ -178,11 +177,6 @@ public final class PlanWords {
             case Risk.BigKey big -> big.outlastsNodes() ? ".fatal" : ".slow";
             default -> "";
         };
-    }
-
-    /** Why something cannot be planned, and what would be needed. */
-    public String impossible(ImpossiblePlanException impossible) {
-        return impossible.reason().map(this::reason).orElseGet(() -> String.valueOf(impossible.getMessage()));
     }
 
     /** A reason, without a full stop. */

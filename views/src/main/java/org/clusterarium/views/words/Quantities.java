@@ -2,7 +2,7 @@ package org.clusterarium.views.words;
 
 import java.text.NumberFormat;
 import java.util.Locale;
-import org.clusterarium.model.preview.Estimate;
+import org.clusterarium.model.preview.MoveRates.Estimate;
 
 /** Numbers as people read them, in the language of the window. */
 public final class Quantities {

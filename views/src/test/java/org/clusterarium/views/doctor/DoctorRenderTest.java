@@ -14,7 +14,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import javafx.stage.Stage;
-import org.clusterarium.model.operation.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import javafx.scene.control.Hyperlink;
 import javafx.stage.Stage;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentSnapshot;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.clusterarium.model.check.Belief;
 import org.clusterarium.model.check.BeliefMatrix;
+import org.clusterarium.model.check.BeliefMatrix.Belief;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;

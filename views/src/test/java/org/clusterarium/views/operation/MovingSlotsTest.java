@@ -7,7 +7,7 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.OperationEvent;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;

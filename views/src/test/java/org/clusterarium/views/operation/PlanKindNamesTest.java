@@ -3,7 +3,7 @@ package org.clusterarium.views.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

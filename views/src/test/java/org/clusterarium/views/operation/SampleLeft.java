@@ -2,12 +2,12 @@ package org.clusterarium.views.operation;
 
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
-import org.clusterarium.model.operation.ClusterSurvey;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.topology.SlotRange;

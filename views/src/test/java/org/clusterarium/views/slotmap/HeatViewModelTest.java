@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleGauge;

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.FxStage;

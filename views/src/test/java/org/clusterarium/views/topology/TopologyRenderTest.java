@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.stage.Stage;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.FxStage;

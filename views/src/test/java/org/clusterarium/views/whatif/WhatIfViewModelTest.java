@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.operation.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.SampleDeployment;

@@ -3,7 +3,7 @@ package org.clusterarium.views.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.model.operation.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;

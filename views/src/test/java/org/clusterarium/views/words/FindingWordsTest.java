@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.text.RecordFile;

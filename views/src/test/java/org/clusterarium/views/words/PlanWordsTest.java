@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.plan.Balance;
+import org.clusterarium.model.plan.Balance.MoveReason;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.DeploymentIdentity;
-import org.clusterarium.model.plan.ImpossiblePlanException;
-import org.clusterarium.model.plan.Measure;
-import org.clusterarium.model.plan.MoveReason;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -30,12 +30,12 @@ class PlanWordsTest {
     @ParameterizedTest
     @EnumSource(PlanObstacle.class)
     void everyObstacleHasWordsInBothLanguagesAndNoId(PlanObstacle obstacle) {
-        ImpossiblePlanException impossible = new ImpossiblePlanException(obstacle, NODE, NODE, NODE, NODE, NODE);
+        RefusedException impossible = new RefusedException(obstacle, NODE, NODE, NODE, NODE, NODE);
         for (Locale language : new Locale[] {Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE}) {
-            String words = new PlanWords(language, id -> "01:6381").impossible(impossible);
+            String words = new PlanWords(language, id -> "01:6381").reason(impossible.reason());
             assertThat(words).isNotBlank().doesNotContain(NODE.value(), "{");
         }
-        assertThat(new PlanWords(Locale.ENGLISH, NodeId::value).impossible(impossible))
+        assertThat(new PlanWords(Locale.ENGLISH, NodeId::value).reason(impossible.reason()))
                 .isEqualTo(impossible.getMessage());
     }
 

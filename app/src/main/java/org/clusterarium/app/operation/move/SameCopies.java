@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.ClusterGateway;

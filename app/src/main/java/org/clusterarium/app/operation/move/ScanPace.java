@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.clusterarium.model.operation.SurveyProgress;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 
 /** How fast keys are looked at, so that clients of the servers do not notice it. Safe to share between servers. */
 public final class ScanPace {

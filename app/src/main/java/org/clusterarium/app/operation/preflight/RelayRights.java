@@ -13,7 +13,7 @@ import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.model.deployment.AclGrant;
 import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 

@@ -11,8 +11,9 @@ import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ConfigurationPlanner;
-import org.clusterarium.model.plan.ImpossiblePlanException;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /** Plans the same value of an option for several nodes, from the values that they have now. */
@@ -22,7 +23,7 @@ public final class ConfigurationChange {
     /**
      * Asks the nodes for their values, and plans.
      *
-     * @throws ImpossiblePlanException if the option is a secret, or no server has it
+     * @throws RefusedException if the option is a secret, or no server has it
      */
     public static Plan plan(
             ClusterGateway watcher,
@@ -39,7 +40,7 @@ public final class ConfigurationChange {
                     .ifPresent(now -> before.put(node.id().orElseThrow(), now));
         }
         if (before.isEmpty()) {
-            throw new ImpossiblePlanException("No server has an option " + option);
+            throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
         }
         return ConfigurationPlanner.plan(picture, option, value, before);
     }

@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.keys.KeyReading;
 import org.clusterarium.app.keys.ShardReaders;
-import org.clusterarium.app.operation.step.BackupFiles;
+import org.clusterarium.app.operation.backup.BackupFiles;
 import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;

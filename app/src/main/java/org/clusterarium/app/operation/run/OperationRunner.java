@@ -12,23 +12,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.StepTime;
 import org.clusterarium.app.operation.StepWork;
-import org.clusterarium.app.operation.journal.JournalFile;
 import org.clusterarium.app.operation.move.MigrateQueues;
 import org.clusterarium.app.operation.step.Dialect;
 import org.clusterarium.app.operation.step.StepFactory;
+import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
-import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
-import org.clusterarium.model.operation.StepAdvice;
-import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -347,5 +346,78 @@ public final class OperationRunner {
             journal.owe(event, System.currentTimeMillis());
         }
         return unwritable == null;
+    }
+
+    /** Hears how an operation goes on; called by the thread that runs it, often, so it must be quick. */
+    public interface OperationListener {
+        /** Hears nothing. */
+        OperationListener NONE = progress -> {};
+
+        /**
+         * How far an operation is.
+         *
+         * @param slots that have moved since it was started or resumed
+         * @param foundSlots that were found moved then
+         * @param allSlots to be moved in all
+         * @param slotsByStep moved, or found moved, of each step that was begun since then, by its number
+         * @param count of keys
+         * @param travelling estimate of how many slots' worth of keys have travelled while servers move slots by themselves and are not done; 0 if
+         *     nothing is estimated
+         * @param waitsForPerson whether a host is handed over, and the person has not said that it is done
+         * @param awaited what keeps a step waiting for longer than usual; empty while nothing does
+         */
+        record Progress(
+                OperationState state,
+                int slots,
+                int foundSlots,
+                int allSlots,
+                Map<Integer, Integer> slotsByStep,
+                Keys count,
+                double travelling,
+                boolean waitsForPerson,
+                Optional<Reason> awaited) {
+            /** Keys that have moved. */
+            public long keys() {
+                return count.moved();
+            }
+
+            /** The same with what legs before it have moved. */
+            Progress after(Progress earlier) {
+                return new Progress(
+                        state,
+                        slots + earlier.slots(),
+                        foundSlots - earlier.slots(),
+                        allSlots,
+                        slotsByStep,
+                        new Keys(
+                                keys() + earlier.keys(),
+                                count.found() + earlier.count().found(),
+                                count.expected()),
+                        travelling,
+                        waitsForPerson,
+                        awaited);
+            }
+
+            /** The same while a node is waited for, or none any more. */
+            Progress awaiting(Optional<Reason> whom) {
+                return new Progress(
+                        state, slots, foundSlots, allSlots, slotsByStep, count, travelling, waitsForPerson, whom);
+            }
+
+            /** Whether the keys are an estimate. */
+            public boolean estimated() {
+                return travelling > 0;
+            }
+        }
+
+        /**
+         * Keys since the operation was started or resumed.
+         *
+         * @param found those that were where they should go already
+         * @param expected how many will have moved in the end; 0 where slots tell how far it is
+         */
+        record Keys(long moved, long found, long expected) {}
+
+        void progressed(Progress progress);
     }
 }

@@ -5,10 +5,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.StepStatus;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.move.SameCopies;
-import org.clusterarium.app.operation.move.SlotPlace;
+import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.BatchLimits;

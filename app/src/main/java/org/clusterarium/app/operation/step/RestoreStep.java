@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.StepContext;
+import org.clusterarium.app.operation.backup.DataRestore;
+import org.clusterarium.app.operation.backup.TargetCluster;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;

@@ -19,10 +19,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.check.SuccessorCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
@@ -32,17 +32,16 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.operation.ClusterSurvey;
-import org.clusterarium.model.operation.SurveyProgress;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.FixPlanner;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.SlotFigures;
-import org.clusterarium.model.plan.SlotHoldings;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -119,7 +118,7 @@ public final class Inspector {
         }
         ClusterTopology merged = MergedView.of(views);
         SlotSet inQuestion = merged.has(Capability.SLOTS)
-                ? FixPlanner.slotsInQuestion(ClusterObservation.of(views)).plus(disputed(views, merged))
+                ? SlotHoldings.slotsInQuestion(views).plus(disputed(views, merged))
                 : SlotSet.EMPTY;
         nodes = answers.size();
         List<Details> details = details(answers, answer -> {

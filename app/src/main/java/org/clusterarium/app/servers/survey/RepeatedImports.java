@@ -1,7 +1,7 @@
 package org.clusterarium.app.servers.survey;
 
 import java.util.Optional;
-import org.clusterarium.model.check.RepeatedImport;
+import org.clusterarium.model.check.NodeFacts.RepeatedImport;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.ServerTask;

@@ -3,7 +3,7 @@ package org.clusterarium.app.servers.survey;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.watch.GrowthRate;
 import org.clusterarium.model.watch.SlotReadings;

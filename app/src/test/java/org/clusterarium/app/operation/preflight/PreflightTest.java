@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverPlanner;
-import org.clusterarium.model.plan.FailoverRequest;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.ReshardPlanner;
-import org.clusterarium.model.plan.ReshardRequest;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 

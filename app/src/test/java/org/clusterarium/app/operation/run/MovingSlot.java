@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReshardPlanner;
-import org.clusterarium.model.plan.ReshardRequest;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;

@@ -11,7 +11,7 @@ import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
-import org.clusterarium.model.operation.OperationPhase;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.testservers.TestServer;

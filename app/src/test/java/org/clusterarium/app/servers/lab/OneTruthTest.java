@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.HealthState;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SnapshotCheck;

@@ -14,7 +14,7 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverPlanner;
-import org.clusterarium.model.plan.FailoverRequest;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;

@@ -4,7 +4,7 @@ import java.util.List;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.wizard.FormPane;
 import org.clusterarium.views.wizard.NodeLabel;

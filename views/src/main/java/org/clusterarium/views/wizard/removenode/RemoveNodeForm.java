@@ -1,7 +1,7 @@
 package org.clusterarium.views.wizard.removenode;
 
 import java.util.List;
-import org.clusterarium.model.plan.Measure;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.views.wizard.FormPane;
 import org.clusterarium.views.wizard.OptionWords;
 

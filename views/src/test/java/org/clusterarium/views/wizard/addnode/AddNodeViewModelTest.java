@@ -5,7 +5,7 @@ import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
 import java.util.Optional;
 import org.clusterarium.model.plan.EmptyNode;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
 import java.util.Optional;
-import org.clusterarium.model.plan.SlotMove;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.views.wizard.WizardBench;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.catalog.WizardKind;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
 import java.util.Optional;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.wizard.WizardBench;

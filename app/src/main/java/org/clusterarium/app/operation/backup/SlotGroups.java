@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.step;
+package org.clusterarium.app.operation.backup;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.step;
+package org.clusterarium.app.operation.backup;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.move.SlotKeys;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;

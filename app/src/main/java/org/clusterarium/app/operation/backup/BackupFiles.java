@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.step;
+package org.clusterarium.app.operation.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.journal;
+package org.clusterarium.app.operation.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,13 +14,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.operation.Operation;
-import org.clusterarium.model.operation.OperationPhase;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.MalformedTextException;
@@ -122,7 +123,7 @@ public final class OperationJournals {
     private List<Path> unfinished(Predicate<NodeId> isMember) throws IOException {
         List<Path> found = new ArrayList<>();
         unreadable.clear();
-        for (Path path : JournalFile.in(folder)) {
+        for (Path path : in(folder)) {
             try {
                 OperationState state = JournalFile.read(path).state();
                 boolean isHere =
@@ -147,5 +148,17 @@ public final class OperationJournals {
 
     private static boolean isOver(OperationPhase phase) {
         return phase == OperationPhase.DONE || phase == OperationPhase.CANCELLED;
+    }
+
+    /** The journals of a folder, the newest last; none if there is no folder. */
+    public static List<Path> in(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(JournalFile.SUFFIX))
+                    .sorted()
+                    .toList();
+        }
     }
 }

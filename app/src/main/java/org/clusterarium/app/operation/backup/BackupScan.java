@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.step;
+package org.clusterarium.app.operation.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,9 +13,9 @@ import org.clusterarium.app.keys.ShardFile;
 import org.clusterarium.app.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
-import org.clusterarium.model.plan.BackupContent;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.journal;
+package org.clusterarium.app.operation.run;
 
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,26 +9,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.app.storage.ProcessLock;
-import org.clusterarium.model.operation.JournalCodec;
-import org.clusterarium.model.operation.JournalEntry;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationJournal;
+import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 
 /**
  * The journal of one operation on the disk, open for appending; as long as it is, no other process carries the operation on. Every line
  * is forced to the disk before the method returns.
  */
 public final class JournalFile implements AutoCloseable {
-    private static final String SUFFIX = ".journal";
+    static final String SUFFIX = ".journal";
 
     private final Path path;
     private final ProcessLock lock;
@@ -54,7 +49,7 @@ public final class JournalFile implements AutoCloseable {
             throw new IOException("There is a journal of this name already: " + path);
         }
         StringBuilder header = new StringBuilder();
-        JournalCodec.writeHeader(operation, header);
+        OperationJournal.writeHeader(operation, header);
         byte[] bytes = header.toString().getBytes(StandardCharsets.UTF_8);
         ProcessLock lock = null;
         try {
@@ -98,19 +93,7 @@ public final class JournalFile implements AutoCloseable {
     public static OperationJournal read(Path path) throws IOException {
         // the last line may end within a letter, which this reader replaces
         try (var reader = new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8)) {
-            return JournalCodec.read(reader);
-        }
-    }
-
-    /** The journals of a folder, the newest last; none if there is no folder. */
-    public static List<Path> in(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return new ArrayList<>(files.filter(file -> file.toString().endsWith(SUFFIX))
-                    .sorted(Comparator.naturalOrder())
-                    .toList());
+            return OperationJournal.read(reader);
         }
     }
 
@@ -174,7 +157,7 @@ public final class JournalFile implements AutoCloseable {
     private static String line(OperationEvent event, long timeMillis) {
         try {
             StringBuilder line = new StringBuilder();
-            JournalCodec.write(new JournalEntry(timeMillis, event), line);
+            OperationJournal.write(new JournalEntry(timeMillis, event), line);
             return line.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,0 +1,139 @@
+package org.clusterarium.model.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * A close look at a cluster, taken once.
+ *
+ * @param timeMicros when it was complete, by the clock of the deployment
+ * @param observation what every node that answered says; for checks
+ * @param picture the same merged, with figures; for planners and previews
+ * @param holdings which nodes hold keys of slots that are open, disputed or without an owner; for repairs
+ * @param troubles of nodes that did not answer, or not all
+ */
+public record ClusterSurvey(
+        long timeMicros,
+        ClusterObservation observation,
+        ClusterPicture picture,
+        SlotHoldings holdings,
+        List<Trouble> troubles) {
+    public ClusterSurvey {
+        troubles = List.copyOf(troubles);
+    }
+
+    /** The same with the Sentinels that watch the masters. */
+    public ClusterSurvey with(SentinelReports sentinels) {
+        Map<NodeId, Integer> priorities = new TreeMap<>();
+        observation.configuration().forEach((node, settings) -> {
+            String priority = settings.getOrDefault(ConfigurationCheck.PRIORITY, "");
+            if (priority.matches("[0-9]{1,9}")) {
+                priorities.put(node, Integer.parseInt(priority));
+            }
+        });
+        return new ClusterSurvey(
+                timeMicros, observation, picture.with(new Watching(sentinels, priorities)), holdings, troubles);
+    }
+
+    /**
+     * How many keys of a slot lie on which node, owner or not: answers of CLUSTER COUNTKEYSINSLOT, of all databases.
+     */
+    public static final class SlotHoldings {
+        public static final SlotHoldings NONE = new SlotHoldings(Map.of());
+
+        private final Map<Integer, Map<NodeId, Long>> keys = new TreeMap<>();
+        private final Set<NodeId> silent;
+
+        /** @param keys by slot and node; nodes without keys may be left out */
+        public SlotHoldings(Map<Integer, Map<NodeId, Long>> keys) {
+            this(keys, Set.of());
+        }
+
+        /**
+         * The same with nodes that did not tell all.
+         *
+         * @param silent masters that may hold unknown keys
+         */
+        public SlotHoldings(Map<Integer, Map<NodeId, Long>> keys, Set<NodeId> silent) {
+            this.silent = new TreeSet<>(silent);
+            keys.forEach((slot, byNode) -> this.keys.put(slot, new TreeMap<>(byNode)));
+        }
+
+        /** One of the masters that answered, but did not tell how many keys they hold; empty if all told. */
+        public Optional<NodeId> silent() {
+            return silent.stream().findFirst();
+        }
+
+        /** Slots of which the node holds keys, as far as they were counted. */
+        SlotSet heldBy(NodeId node) {
+            return SlotSet.ofSlots(keys.entrySet().stream()
+                    .filter(slot -> slot.getValue().getOrDefault(node, 0L) > 0)
+                    .map(Map.Entry::getKey)
+                    .toList());
+        }
+
+        /** 0 for what was not counted. */
+        public long keys(int slot, NodeId node) {
+            return keys.getOrDefault(slot, Map.of()).getOrDefault(node, 0L);
+        }
+
+        /** The slots whose keys must be counted on every master before a repair: open ones, and those that no answering master claims, or several. */
+        public static SlotSet slotsInQuestion(List<NodeView> views) {
+            SlotSet claimed = SlotSet.EMPTY;
+            SlotSet unsettled = SlotSet.EMPTY;
+            Map<NodeId, ClusterNode> masters = new TreeMap<>();
+            views.forEach(view -> view.topology()
+                    .node(view.observer())
+                    .filter(ClusterNode::isMaster)
+                    .ifPresent(self -> masters.put(self.id(), self)));
+            for (ClusterNode master : masters.values()) {
+                unsettled = unsettled.plus(claimed.and(master.slots())).plus(master.markedSlots());
+                claimed = claimed.plus(master.slots());
+            }
+            return SlotSet.ALL.minus(claimed).plus(unsettled);
+        }
+    }
+
+    /** Follows a close look while it is taken. Safe to call from any thread. */
+    public interface SurveyProgress {
+        /** For a look that no user waits for. */
+        SurveyProgress NONE = new SurveyProgress() {
+            @Override
+            public void reached(Counts counts) {}
+
+            @Override
+            public boolean isWanted() {
+                return true;
+            }
+        };
+
+        /**
+         * How far a look is.
+         *
+         * @param nodesDone nodes that have told everything
+         * @param nodes all that are asked; 0 while they are still being found
+         * @param questions asked so far
+         */
+        record Counts(int nodesDone, int nodes, long questions) {
+            public static final Counts NONE = new Counts(0, 0, 0);
+        }
+
+        void reached(Counts counts);
+
+        /** Whether the result is still awaited; if not, the servers are asked nothing more. */
+        boolean isWanted();
+    }
+}
