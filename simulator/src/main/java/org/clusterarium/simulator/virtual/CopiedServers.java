@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.Quoting;
-import org.clusterarium.model.lesson.Condition;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.clusterarium.embeddednode.config.ServerVersion;
-import org.clusterarium.model.lesson.Condition;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;

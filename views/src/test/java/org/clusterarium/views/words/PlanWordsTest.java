@@ -36,7 +36,7 @@ class PlanWordsTest {
             assertThat(words).isNotBlank().doesNotContain(NODE.value(), "{");
         }
         assertThat(new PlanWords(Locale.ENGLISH, NodeId::value).reason(impossible.reason()))
-                .isEqualTo(impossible.getMessage());
+                .isEqualTo(impossible.reason().text());
     }
 
     @ParameterizedTest
