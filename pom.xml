@@ -60,7 +60,10 @@
     <sqlite.version>3.55.0.0</sqlite.version>
     <sshd.version>2.20.1</sshd.version>
     <test.forks>2</test.forks>
-    <test.excludedGroups>nightly</test.excludedGroups>
+    <!-- "slow": more than ten seconds for a class; "nightly": minutes -->
+    <test.excludedGroups>slow,nightly</test.excludedGroups>
+    <!-- errors of Error Prone stop every build. Looking for warnings doubles the time of compiling, so only -Pnightly does -->
+    <lint.args>-XepDisableAllWarnings</lint.args>
     <test.jvm.args>-Xmx1g</test.jvm.args>
     <!-- most tests are over before the second compiler pays: without it those of model, node and simulator take 40 % less processor time -->
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler.args>
@@ -415,7 +418,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/src/test/java/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=org.clusterarium -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:MissingOverride:ERROR -Xep:ImmutableEnumChecker:OFF</arg>
+            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/src/test/java/.* ${lint.args} -XepOpt:NullAway:AnnotatedPackages=org.clusterarium -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:MissingOverride:ERROR -Xep:ImmutableEnumChecker:OFF</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -481,6 +484,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- a test that is named with -Dtest= also runs if it is slow -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <modules>
+        <module>installer</module>
+        <module>screenshots</module>
+        <module>src-test</module>
+      </modules>
+      <properties>
+        <test.excludedGroups>nightly</test.excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -Prun makes only what it runs. Maven cannot leave modules out, so each other profile adds the rest. -->
       <id>everything</id>
@@ -553,7 +573,19 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pnightly verify: also the tests tagged "nightly", which take long and rarely fail alone -->
+      <!-- mvn -Pslow verify: also the tests tagged "slow". CI runs them for every push -->
+      <id>slow</id>
+      <modules>
+        <module>installer</module>
+        <module>screenshots</module>
+        <module>src-test</module>
+      </modules>
+      <properties>
+        <test.excludedGroups>nightly</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Pnightly verify: all tests, also those tagged "nightly", which take long and rarely fail alone -->
       <id>nightly</id>
       <modules>
         <module>installer</module>
@@ -562,6 +594,7 @@
       </modules>
       <properties>
         <test.excludedGroups/>
+        <lint.args>-XepDisableWarningsInGeneratedCode</lint.args>
       </properties>
     </profile>
     <profile>

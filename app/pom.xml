@@ -12,6 +12,8 @@
     <!-- its tests wait for servers most of the time -->
     <test.forks>4</test.forks>
     <startCache.skip>false</startCache.skip>
+    <skipTests>false</skipTests>
+    <ownProcess.skip>${skipTests}</ownProcess.skip>
   </properties>
 
   <dependencies>
@@ -124,6 +126,7 @@
                 <include>**/DeadMembersTest.java</include>
               </includes>
               <forkCount>1</forkCount>
+              <skipTests>${ownProcess.skip}</skipTests>
             </configuration>
           </execution>
         </executions>
@@ -299,6 +302,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -Dtest= replaces the includes of both executions, so the named tests would run twice -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <ownProcess.skip>true</ownProcess.skip>
+      </properties>
+    </profile>
     <profile>
       <id>quick</id>
       <activation>

@@ -12,8 +12,10 @@ import org.clusterarium.screenshots.scene.Scenes;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PainterTest {
     @BeforeAll
     static void startToolkit() {

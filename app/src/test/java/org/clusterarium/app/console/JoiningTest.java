@@ -27,10 +27,12 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How servers come to be members, from the command line: what must not meet is told apart before the first step. */
+@Tag("slow")
 class JoiningTest {
     private static final String LIBRARY =
             "#!lua name=shop\nredis.register_function('price', function(keys) return redis.call('GET', keys[1]) end)";

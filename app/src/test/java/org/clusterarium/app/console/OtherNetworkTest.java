@@ -39,6 +39,7 @@ import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster that announces addresses which lead nowhere from here is made, worked on and repaired, from the command line and as the window does it. The
  * source of a move must be told where the target is in their network, not in ours.
  */
+@Tag("slow")
 class OtherNetworkTest {
     private static final int KEYS = 1_000;
 

@@ -14,10 +14,12 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a rolling restart costs, with the plan and the runner that work on real servers. */
+@Tag("slow")
 class RestartTrialTest {
     private static final long SECOND = 1_000_000;
     private static final Scenario CLUSTER =

@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 import org.clusterarium.app.window.Commands;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code clusterarium migrate} with real servers. */
+@Tag("slow")
 class MigrateJobTest {
     @TempDir
     Path folder;

@@ -11,12 +11,14 @@ import org.clusterarium.model.migration.MigrationStatus.Difference;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Migrations between real servers. A difference that the comparison must repair is a fault here, unless the test made it. */
+@Tag("slow")
 class MigrationRunTest {
     private static final String ALL_TYPES =
             "SET text a; SET number 12; SET soon x EX 9000; RPUSH list a b 3; SADD words a b; SADD numbers 1 2; HSET hash f v;"

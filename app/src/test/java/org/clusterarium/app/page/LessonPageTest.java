@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lessons are played as web pages in a real browser without a network, in both languages, with the keys of a presenter's remote. */
+@Tag("slow")
 class LessonPageTest {
     /** Votes for the first answer of each question. Returns the text of all pages, first in English. */
     private static final String CLASS = """

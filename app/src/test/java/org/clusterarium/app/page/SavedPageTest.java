@@ -13,11 +13,13 @@ import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.testservers.Browser;
 import org.clusterarium.testservers.Needed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Readers use a saved page in a real browser; the program continues from the text that the page shows. */
+@Tag("slow")
 class SavedPageTest {
     /** Kills two hosts, goes back to the moment before the second one, and kills the third instead. */
     private static final String READER = """

@@ -12,10 +12,12 @@ import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that ask all nodes at once what is slow, busy or different. */
+@Tag("slow")
 class AllNodesTest {
     private static RealCluster cluster;
     private static String seed;

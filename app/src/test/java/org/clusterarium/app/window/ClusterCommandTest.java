@@ -26,9 +26,11 @@ import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ClusterCommandTest {
     @TempDir
     private Path folder;

@@ -30,10 +30,12 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one cluster of redis-server on three hosts, all of it from the command line. */
+@Tag("slow")
 class ClusterLifeTest {
     private static final List<String> HOSTS = List.of("127.0.0.31", "127.0.0.32", "127.0.0.33");
     private static final int NUMBERS = 200;

@@ -19,10 +19,12 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mistakes of operators in a cluster with append-only files, where each restarted replica copies all data again. {@link NewIdTest} has one more. */
+@Tag("slow")
 class ClusterUpgradeTest {
     private static final TestServer OLD = TestServer.REDIS_7;
     private static final TestServer NEW = TestServer.REDIS_8;

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clusters are damaged in many ways; our check must find what redis-cli finds, and our fix must repair it. {@code -Dfix.beside=true} also damages each
  * cluster a second time in the same way, lets redis-cli repair it, and prints what became of it.
  */
+@Tag("slow")
 class DamagedClustersTest {
     private static final boolean BESIDE = Boolean.getBoolean("fix.beside");
     private static final long WORD_GOES_ROUND_NANOS = TimeUnit.SECONDS.toNanos(5);

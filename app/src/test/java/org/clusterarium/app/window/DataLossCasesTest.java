@@ -10,12 +10,14 @@ import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and moves that would miss keys end with an error. */
+@Tag("slow")
 class DataLossCasesTest {
     /** Of the first master. */
     private static final String SLOT = "5";

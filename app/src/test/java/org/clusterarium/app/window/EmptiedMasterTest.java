@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A master whose last slot leaves becomes a replica of whoever got it: an end, not a fault. */
+@Tag("slow")
 class EmptiedMasterTest {
     @TempDir
     private Path folder;

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slots go to a server that has no memory left for their keys. */
+@Tag("slow")
 class FullTargetTest {
     private static final long ROOM_BYTES = 100_000;
 

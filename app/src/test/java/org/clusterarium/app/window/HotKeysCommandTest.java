@@ -11,10 +11,12 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each way in which {@code cluster hotkeys} finds the key that a client of a real server uses all the time. */
+@Tag("slow")
 class HotKeysCommandTest {
     /** Of the first of two masters. */
     private static final String HOT = "{b}hot";

@@ -18,12 +18,14 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@code cluster key}, {@code keys} and {@code edit-key} say and do on real servers. */
+@Tag("slow")
 class KeyCommandTest {
     private static final int FIELDS = 118_000;
 

@@ -19,12 +19,14 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@code keys report} says of real servers and their files. */
+@Tag("slow")
 class KeysCommandTest {
     private static final Map<String, String> TYPES = Map.of(
             "string", "STRING", "list", "LIST", "set", "SET", "zset", "SORTED_SET", "hash", "HASH", "stream", "STREAM");

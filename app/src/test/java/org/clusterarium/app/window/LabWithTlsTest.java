@@ -9,9 +9,11 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabTls;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LabWithTlsTest {
     private final LabTls tls;
     private final Commands commands;

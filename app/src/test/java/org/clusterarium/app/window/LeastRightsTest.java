@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A user of redis-server who may only look is told what a plan needs before anything is changed; with that, and nothing more, the plan comes to its
  * end.
  */
+@Tag("slow")
 class LeastRightsTest {
     private static final List<String> LOOKING = List.of(
             "reset",

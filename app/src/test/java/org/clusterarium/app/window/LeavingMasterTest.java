@@ -14,11 +14,13 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A master with slots leaves while clients work that learn of each slot only by MOVED. */
+@Tag("slow")
 class LeavingMasterTest {
     private static final int KEYS = 400;
 

@@ -26,8 +26,10 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** Every lesson of the application is given on its lab, and its experiments lead to what it says. */
+@Tag("slow")
 class LessonRunTest extends LessonClaims {
     private static ServerSocket usualPort;
 

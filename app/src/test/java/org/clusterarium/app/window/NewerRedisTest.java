@@ -14,10 +14,12 @@ import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis 8.6: beside older servers in one cluster, and its backups. */
+@Tag("slow")
 class NewerRedisTest {
     private static final int KEYS = 1_000;
 

@@ -21,10 +21,12 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** States that real clusters get into, of which the servers themselves say that all is well: found by the check, and repaired. */
+@Tag("slow")
 class OddClustersTest {
     private static final int KEYS = 300;
 

@@ -23,10 +23,12 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What befalls a master with two replicas on three hosts, by the command line. */
+@Tag("slow")
 class ReplicationLifeTest {
     private static final int KEYS = 500;
 

@@ -19,12 +19,14 @@ import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A backup goes into a cluster of another size, and every key is the same as before. */
+@Tag("slow")
 class RestoreCommandTest {
     private static final int STRINGS = 300;
     private static final String LONG_TEXT = "a text that can be compressed ".repeat(2_000);

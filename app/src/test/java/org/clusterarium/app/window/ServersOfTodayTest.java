@@ -18,10 +18,12 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.testservers.Certificates;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What redis 7.0 does not know: users of one database, formats that others cannot read; and ports of both kinds at one server. */
+@Tag("slow")
 class ServersOfTodayTest {
     @TempDir
     private Path folder;

@@ -19,10 +19,12 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.TroubleKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The password goes to members that others confirm, not to every address that one server names. */
+@Tag("slow")
 class UnconfirmedMembersTest {
     @TempDir
     private Path folder;

@@ -16,10 +16,12 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A master and its replica that cannot serve their clients, though all that they tell looks well. The check must not call them healthy. */
+@Tag("slow")
 class UnseenOutagesTest {
     private static final int OUTAGE = 1;
     private static final int AT_RISK = 4;

@@ -24,10 +24,12 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rolling upgrades of a master with two replicas, by operators who make mistakes. */
+@Tag("slow")
 class UpgradeTest {
     private static final TestServer OLD = TestServer.REDIS_7;
     private static final TestServer NEW = TestServer.REDIS_8;

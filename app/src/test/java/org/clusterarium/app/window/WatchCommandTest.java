@@ -18,10 +18,12 @@ import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code clusterarium watch} on real servers, and the commands that read what it has recorded. */
+@Tag("slow")
 class WatchCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -27,9 +27,11 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.theme.Theme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class WindowJobTest {
     @TempDir
     Path folder;

@@ -12,11 +12,13 @@ import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random commands of one type of value give the same replies and leave the same data here and in redis-server 7.0. */
+@Tag("slow")
 class SameAsRedisTest {
     private static final int SEQUENCES = 8;
     private static final int COMMANDS = 1500;

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see when the network between the hosts of a lab fails. */
+@Tag("slow")
 class LabNetworkTest {
     private static final String CUT_OFF = "127.0.0.11";
 

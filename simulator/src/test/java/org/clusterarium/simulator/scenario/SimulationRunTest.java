@@ -17,10 +17,12 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.SimulationObserver;
 import org.clusterarium.simulator.fault.ChaosPlan;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SimulationRunTest {
     private static final long SECOND = 1_000_000;
 

@@ -15,10 +15,12 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.engine.CoreFactory;
 import org.clusterarium.simulator.fault.ChaosPlan;
 import org.clusterarium.simulator.fault.FaultInjector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class SentinelGroupTest {
     private static final long SECOND = 1_000_000;
     private static final int SECONDS_OF_FAULTS = 30;

@@ -21,11 +21,13 @@ import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.twin.Twin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same scenario is the same run, whoever looks at it and wherever it is simulated again. */
+@Tag("slow")
 class ScenarioRunTest {
     private static final long SECOND = 1_000_000;
     private static final LabOptions QUICK = new LabOptions(3, 3, 1, 7000, 2_000);

@@ -14,9 +14,11 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.ScenarioText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see in a simulation when something is wrong with one host, as they do in a lab on real sockets. */
+@Tag("slow")
 class SimulatedFaultsTest {
     private static final long SECOND = 1_000_000;
     private static final String HOST = "host01";

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** In a browser, the experiments of lessons print, draw and say what they do here. TeaVM's class library differs from the JDK's in small ways. */
+@Tag("slow")
 class SameLessonTest {
     private static final String IN_BROWSER = """
             simulator.open('%s');

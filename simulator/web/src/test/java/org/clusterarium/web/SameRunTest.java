@@ -22,10 +22,12 @@ import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualRun;
 import org.clusterarium.testservers.Browser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The compiled simulator does what it does here, event by event: the hash of the trace contains every message and every answer. */
+@Tag("slow")
 class SameRunTest {
     private static final int SEEDS = 24;
     private static final int SECONDS = 30;

@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers replace a dead master within the times that were forecast. {@link ForecastBenchmark} compares the distributions. */
+@Tag("slow")
 class ForecastTruthTest {
     private static final int DEATHS = 3;
     private static final int TIMEOUT_MILLIS = 1_000;

@@ -19,6 +19,7 @@ import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * scripts spend most of their time waiting, so they run side by side where each can have a network of its own, and one after the other elsewhere.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ConformanceTest {
     private static final int SIDE_BY_SIDE = 8;
     /** Behind a script's name: with passwords everywhere. */

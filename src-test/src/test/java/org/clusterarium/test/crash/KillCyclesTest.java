@@ -18,6 +18,7 @@ import org.clusterarium.test.server.FreePorts;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.Tools;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes with {@code appendfsync always} are killed under load, also while they rewrite the AOF or save, and start again: every acknowledged
  * write is there. {@code -Dkill.cycles=} asks for more than 20.
  */
+@Tag("slow")
 class KillCyclesTest {
     private static final int NODES = 4;
     private static final int CLIENTS = 3;

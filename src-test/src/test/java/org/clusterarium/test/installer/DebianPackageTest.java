@@ -15,10 +15,12 @@ import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.test.window.VirtualDisplay;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The package as a user meets it: installed, started from the menu, seen, removed. */
+@Tag("slow")
 class DebianPackageTest {
     private static final Path MANUAL = Path.of("/usr/share/man/man1/clusterarium-cluster-check.1");
     private static final Path MENU_ENTRY = Path.of("/usr/share/applications/clusterarium.desktop");

@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.clusterarium.test.Repository;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cache of classes that {@code make-cache} leaves beside the program: it is used if it fits, and does no harm if it does not. */
+@Tag("slow")
 class StartCacheTest {
     private static final Path DIST = Repository.root().resolve("app/target/dist");
     private static final Path CACHE = Path.of("cache/cluster.aot");

@@ -17,6 +17,7 @@ import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replication and MIGRATE between Java nodes and redis-server, without cluster: every way in which data goes from one to the other. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class InterchangeTest {
     private static final int PATIENCE_SECONDS = 40;
     private static final String PASSWORD = "battery-staple";

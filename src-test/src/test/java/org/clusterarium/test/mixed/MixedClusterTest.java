@@ -7,11 +7,13 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Java nodes and redis-server in one cluster: elections need both. What changes hands under load is {@link MixedClusterUnderLoadTest}. */
+@Tag("slow")
 class MixedClusterTest {
     @TempDir
     Path folder;

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.clusterarium.test.Repository;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Ddisturb.first=} for later rounds; {@code -Ddisturb.tell=true} prints each. What failed is told in {@code target/disturbed}, with the folders
  * of the servers.
  */
+@Tag("slow")
 class DisturbedOperationsTest {
     private static final int MOST_FAILURES = 20;
     private static final int USUAL_COUNT = 32;

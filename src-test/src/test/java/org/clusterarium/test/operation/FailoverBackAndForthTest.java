@@ -9,6 +9,7 @@ import org.clusterarium.test.operation.Program.Outcome;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * timeouts, and for two more it holds no new one: findings/failover-back-and-forth-loses-writes.sh.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class FailoverBackAndForthTest {
     private static final int FAILOVERS = 8;
     private static final int KEYS = 300;

@@ -14,6 +14,7 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * its end or back. {@code -Dmove.kills=} asks for more than 3 kills on each kind of server, {@code -Dmove.seed=} for the same moments.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class MoverKillTest {
     private static final int KEYS = 1_200;
     private static final int SLOTS = 400;

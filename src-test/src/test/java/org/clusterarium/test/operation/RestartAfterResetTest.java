@@ -9,6 +9,7 @@ import org.clusterarium.test.operation.Program.Outcome;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the node: findings/reset-replica-brings-deleted-keys-back.sh.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class RestartAfterResetTest {
     private static final int MEMBERS = 3;
     private static final int KEYS = 300;

@@ -19,6 +19,7 @@ import org.clusterarium.test.server.Signals;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.test.server.WatchedGroup;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What keeps Sentinels from a failover is provoked on real servers and found; a healthy deployment of any version has no findings. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SentinelFindingsTest {
     private static final String NAME = WatchedGroup.NAME;
 

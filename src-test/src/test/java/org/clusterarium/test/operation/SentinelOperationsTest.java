@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the program lets real Sentinels do, while a client counts up at whomever they name as the master. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SentinelOperationsTest {
     private static final Pattern MASTER = Pattern.compile("\\[([0-9.]+), ([0-9]+)]");
 

@@ -31,10 +31,12 @@ import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A person works on a real cluster of three hosts, with the mouse; what came of it is asked from the servers. */
+@Tag("slow")
 class ClusterWindowTest {
     private static final int KEYS = 5_000;
 

@@ -19,10 +19,12 @@ import org.clusterarium.test.server.Tools;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user connects to real servers, switches to operate, and loses a node. */
+@Tag("slow")
 class ConnectWindowTest {
     @TempDir
     private Path folder;

@@ -14,10 +14,12 @@ import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.views.theme.Theme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A person connects to one of six empty servers and makes a cluster of them. */
+@Tag("slow")
 class CreateWindowTest {
     @TempDir
     private Path folder;

@@ -13,10 +13,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.application.Platform;
 import org.clusterarium.test.server.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One server can invent members. The window, which shows other clusters too, must go on answering its user. */
+@Tag("slow")
 class CrowdedWindowTest {
     private static final int MEMBERS = 1_000;
     /** On a busy machine it is less than 200. */

@@ -14,10 +14,12 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.views.page.ResultTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user finds out what is slow, busy or different, and changes it on the spot. */
+@Tag("slow")
 class InvestigateWindowTest {
     @TempDir
     private Path folder;

@@ -11,10 +11,12 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.views.page.ResultTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user finds out what takes the memory and which key is hot, and plans to move a slot. */
+@Tag("slow")
 class KeySpaceWindowTest {
     private static final String FILL =
             "for i=1,500 do redis.call('SET','{b}:log:'..i,string.rep('x',500)) end redis.call('HSET','{b}:hot','a','1')";

@@ -5,10 +5,12 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.test.server.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A teacher gives a lesson that comes with the application. */
+@Tag("slow")
 class LessonWindowTest {
     @TempDir
     private Path folder;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A migration between two real servers, of which the first is production and has a password. */
+@Tag("slow")
 class MigrationWindowTest {
     private static final String PASSWORD = "only-typed";
     private static final String DIRECTIVES = "enable-debug-command yes\nrepl-diskless-sync-delay 0\n";

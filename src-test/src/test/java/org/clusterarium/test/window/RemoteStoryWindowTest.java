@@ -7,10 +7,12 @@ import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.test.server.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody tells the window what happens to servers of others: it finds out, and writes it down. */
+@Tag("slow")
 class RemoteStoryWindowTest {
     @TempDir
     private Path folder;

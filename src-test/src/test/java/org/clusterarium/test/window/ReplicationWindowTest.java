@@ -18,10 +18,12 @@ import org.clusterarium.views.slotmap.SlotMapView;
 import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A master with two replicas outside a cluster, operated with mouse and keyboard. */
+@Tag("slow")
 class ReplicationWindowTest {
     private final List<ServerProcess> servers = new ArrayList<>();
 

@@ -15,12 +15,14 @@ import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.test.server.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The address of one Sentinel is typed; the sentence is read; the master fails over by plan, and then by dying. */
+@Tag("slow")
 class SentinelWindowTest {
     private static final String VERDICT = "Would fail over: yes";
 

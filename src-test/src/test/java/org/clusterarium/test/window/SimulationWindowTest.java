@@ -19,10 +19,12 @@ import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.test.server.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is asked how long it would be without a host, copied, and given two futures that differ in the node timeout. */
+@Tag("slow")
 class SimulationWindowTest {
     @TempDir
     private Path folder;

@@ -13,10 +13,12 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application was killed in the middle of a reshard: the next window finds what is left, and brings it to its end. */
+@Tag("slow")
 class UnfinishedOperationWindowTest {
     private static final int KEYS = 3_000;
     private static final int SLOTS = 400;

@@ -40,9 +40,11 @@ import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.theme.Theme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes pictures of the window while something is staged, runs, failed or was left, for people to look at. */
+@Tag("slow")
 class OperationPicturesTest {
     private static final SlotSet FIRST = SlotSet.of(new SlotRange(1_024, 1_160));
     private static final SlotSet SECOND = SlotSet.of(new SlotRange(6_000, 7_499));

@@ -10,9 +10,11 @@ import javafx.stage.Stage;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.theme.Theme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes pictures of the whole window to {@code target/renders} for people to look at. */
+@Tag("slow")
 class WindowPicturesTest {
     private static final double WIDTH = 1440;
     private static final double HEIGHT = 900;

@@ -32,11 +32,13 @@ import org.clusterarium.views.sentinel.SampleSentinels;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** The whole window, driven by keys and clicks on the headless platform. */
+@Tag("slow")
 class WindowViewTest {
     /** Can be asked for labs, and starts none. */
     private static final Labs NO_LABS = new Labs() {

@@ -22,11 +22,13 @@ import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Wizards in the window, by keyboard and by menu: how they open, what Esc and Enter do, and what is left of them. */
+@Tag("slow")
 class WizardWindowTest {
     private final SampleOperations operations = new SampleOperations();
     private final SampleDeployment sample =

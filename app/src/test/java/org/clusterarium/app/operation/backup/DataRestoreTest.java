@@ -26,10 +26,12 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores that are disturbed in the middle; in the end every key is there once. */
+@Tag("slow")
 class DataRestoreTest {
     private static final int KEYS = 30_000;
     private static final int MASTERS = 3;

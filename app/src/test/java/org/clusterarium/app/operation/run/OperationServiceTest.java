@@ -45,10 +45,12 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the window asks for, on real servers. */
+@Tag("slow")
 class OperationServiceTest {
     private static final int KEYS = 2_000;
     private static final int SLOTS = 1_500;

@@ -17,10 +17,12 @@ import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slots of Redis 8.6 change hands by CLUSTER MIGRATION while a client writes. */
+@Tag("slow")
 class RedisMoveTest {
     private static final int KEYS = 300;
     private static final int REPLICA_OF_TARGET = 4;

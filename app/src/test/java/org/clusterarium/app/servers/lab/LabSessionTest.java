@@ -32,9 +32,11 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LabSessionTest {
     private static final LabOptions QUICK = new LabOptions(3, 3, 1, 0, 1_000);
 

@@ -32,9 +32,11 @@ import org.clusterarium.views.slotmap.OwnershipMap;
 import org.clusterarium.views.slotmap.SlotState;
 import org.clusterarium.views.topology.NodeShape;
 import org.clusterarium.views.topology.TopologyLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** At every moment of recorded failovers the sentence, the picture, the state, the story, the slot map and What if say the same. */
+@Tag("slow")
 class OneTruthTest {
     private static final long SECOND = 1_000_000;
     private static final long STEP = 50_000;

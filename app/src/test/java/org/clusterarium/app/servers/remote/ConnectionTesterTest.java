@@ -31,9 +31,11 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.testservers.Certificates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ConnectionTesterTest {
     @Test
     void passwordsAndRightsAreToldApart() {

@@ -24,8 +24,10 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotLoad;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class InspectorTest {
     private static final int KEYS = 400;
     private static final int BYTES = 2_000;

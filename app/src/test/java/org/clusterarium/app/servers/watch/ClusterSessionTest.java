@@ -25,8 +25,10 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ClusterSessionTest {
     @Test
     void aRealClusterIsFoundThroughOneSeedAndItsFailoverIsSeen() {

@@ -28,11 +28,13 @@ import org.clusterarium.views.wizard.importing.ImportViewModel;
 import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
 import org.clusterarium.views.wizard.reshard.ReshardViewModel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes pictures of every wizard to {@code target/renders} for people to look at. */
+@Tag("slow")
 class WizardPicturesTest {
     private static final EmptyNode NEWCOMER =
             new EmptyNode(new NodeId("0".repeat(39) + "f"), new NodeAddress("127.0.0.14", 6381, 0), "host04");
