@@ -493,6 +493,7 @@
         </property>
       </activation>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -508,6 +509,7 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -522,6 +524,7 @@
         </property>
       </activation>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -549,6 +552,7 @@
       <!-- mvn -Pbench verify: only the benchmarks of src-test run -->
       <id>bench</id>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -576,6 +580,7 @@
       <!-- mvn -Pslow verify: also the tests tagged "slow". CI runs them for every push -->
       <id>slow</id>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -588,6 +593,7 @@
       <!-- mvn -Pnightly verify: all tests, also those tagged "nightly", which take long and rarely fail alone -->
       <id>nightly</id>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -601,6 +607,7 @@
       <!-- mvn -Pinstaller package: the packages of this system, in installer/target/packages -->
       <id>installer</id>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>
@@ -613,6 +620,7 @@
       <!-- mvn -Pscreenshots verify: draws the pictures of the documents into screenshots -->
       <id>screenshots</id>
       <modules>
+        <module>src-test/format</module>
         <module>installer</module>
         <module>screenshots</module>
         <module>src-test</module>

@@ -12,7 +12,6 @@
     <!-- the second compiler pays where windows are painted without a display, pixel by pixel -->
     <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
     <headless.args>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Dtestfx.robot.move_max_count=10 -Dtestfx.headless=true</headless.args>
-    <formatter.args>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</formatter.args>
   </properties>
 
   <dependencies>
@@ -24,6 +23,21 @@
     <dependency>
       <groupId>org.clusterarium</groupId>
       <artifactId>clusterarium-test-servers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- tests read the classes and packages of these two, so a parallel build must finish them first -->
+    <dependency>
+      <groupId>org.clusterarium</groupId>
+      <artifactId>clusterarium-installer</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.clusterarium</groupId>
+      <artifactId>clusterarium-screenshots</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -56,11 +70,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.palantir.javaformat</groupId>
-      <artifactId>palantir-java-format</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -68,7 +77,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Dtest.fork=${surefire.forkNumber} -Dtest.excludedGroups=${test.excludedGroups} ${test.compiler.args} ${test.jvm.args} ${headless.args} ${formatter.args}</argLine>
+          <argLine>-Dtest.fork=${surefire.forkNumber} -Dtest.excludedGroups=${test.excludedGroups} ${test.compiler.args} ${test.jvm.args} ${headless.args}</argLine>
         </configuration>
       </plugin>
     </plugins>

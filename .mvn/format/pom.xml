@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- mvn -q -f .mvn/format: rewrites every Java file of the repository with palantir-java-format.
-     Outside the reactor, so that it works while the tree does not compile. The check is FormatTest in src-test. -->
+     Outside the reactor, so that it works while the tree does not compile. The check is FormatTest in src-test/format. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -41,7 +41,7 @@
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>${project.basedir}/../../src-test/src/test/java/org/clusterarium/test/format/SourceFormatter.java</argument>
+                <argument>${project.basedir}/../../src-test/format/src/test/java/org/clusterarium/test/format/SourceFormatter.java</argument>
                 <argument>${project.basedir}/../..</argument>
               </arguments>
             </configuration>

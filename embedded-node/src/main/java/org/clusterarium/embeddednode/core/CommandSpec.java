@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the command table. Made with {@link #named}, e.g.
- * {@code CommandSpec.named("get", 2).flags(READONLY, FAST).key().doc("string", "1.0.0", "Get the value of a key").runs(this::get)}.
+ * {@code CommandSpec.named("asking", 1).flags(FAST).doc("cluster", "3.0.0", "Follow an -ASK redirect").runs(this::asking)}.
  *
  * @param name lower case; {@code container|sub} for a sub-command, whose arity counts the container's name too
  * @param arity number of arguments including the name; negative: at least that many
@@ -71,12 +71,11 @@ public record CommandSpec(String name, int arity, Set<CommandFlag> flags, Keys k
         return new Builder(name, arity);
     }
 
-    /** Collects a row; {@link #runs} ends it. */
+    /** Collects a command without keys; {@link #runs} ends it. */
     public static final class Builder {
         private final String name;
         private final int arity;
         private Set<CommandFlag> flags = EnumSet.noneOf(CommandFlag.class);
-        private Keys keys = Keys.NONE;
         private Doc doc = new Doc("generic", "1.0.0", "");
 
         private Builder(String name, int arity) {
@@ -89,35 +88,13 @@ public record CommandSpec(String name, int arity, Set<CommandFlag> flags, Keys k
             return this;
         }
 
-        /** One key, the first argument. */
-        public Builder key() {
-            return keys(1, 1, 1);
-        }
-
-        public Builder keys(int first, int last, int step) {
-            keys = new Keys(first, last, step, null);
-            return this;
-        }
-
-        /** Keys that have no fixed place. */
-        public Builder keys(KeyFinder finder) {
-            keys = new Keys(0, 0, 0, finder);
-            return this;
-        }
-
-        /** One key that mostly is at that place, and others or all elsewhere; the finder finds all. */
-        public Builder keyAnd(int place, KeyFinder finder) {
-            keys = new Keys(place, place, 1, finder);
-            return this;
-        }
-
         public Builder doc(String group, String since, String summary) {
             doc = new Doc(group, since, summary);
             return this;
         }
 
         public CommandSpec runs(CommandHandler handler) {
-            return new CommandSpec(name, arity, Collections.unmodifiableSet(flags), keys, doc, handler);
+            return new CommandSpec(name, arity, Collections.unmodifiableSet(flags), Keys.NONE, doc, handler);
         }
     }
 }

@@ -32,9 +32,6 @@ public interface ReplicationService {
      */
     long dataAgeMillis();
 
-    /** Offset acknowledged by the replica that announces this address, or -1 when it is not attached. */
-    long replicaOffset(String ip, int port);
-
     /**
      * Sends a write to replicas and the backlog, and to the AOF; at a replica to the AOF only. Called by the dispatcher after the command ran,
      * also for commands of the master link and while loading (which it then ignores).

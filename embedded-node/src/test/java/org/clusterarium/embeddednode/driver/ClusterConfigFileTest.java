@@ -40,7 +40,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void what_need_not_be_synced_is_written_in_place_whether_it_grows_or_shrinks() throws Exception {
+    void whatNeedNotBeSyncedIsWrittenInPlaceWhetherItGrowsOrShrinks() throws Exception {
         file.replace("first\n", true);
         Object first = key();
         file.replace("a longer one\n", false);
@@ -52,7 +52,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void what_is_synced_or_longer_than_a_page_takes_the_place_of_the_old_file() throws Exception {
+    void whatIsSyncedOrLongerThanAPageTakesThePlaceOfTheOldFile() throws Exception {
         file.replace("first\n", true);
         Object first = key();
         file.replace("synced\n", true);
@@ -70,7 +70,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void a_file_that_somebody_deleted_or_replaced_comes_back() throws Exception {
+    void aFileThatSomebodyDeletedOrReplacedComesBack() throws Exception {
         file.replace("first\n", true);
         Files.delete(path);
         file.replace("second\n", false);
@@ -82,7 +82,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void the_lock_survives_both_ways_of_saving() throws Exception {
+    void theLockSurvivesBothWaysOfSaving() throws Exception {
         file.replace("first\n", true);
         file.replace("second\n", false);
         assertThatThrownBy(() -> ClusterConfigFile.open(path)).isInstanceOf(NodeStartException.class);
@@ -92,7 +92,7 @@ class ClusterConfigFileTest {
 
     /** A process that does nothing but save, long texts after short ones, is killed in the middle of it. */
     @Test
-    void a_kill_leaves_one_of_the_texts_as_a_whole() throws Exception {
+    void aKillLeavesOneOfTheTextsAsAWhole() throws Exception {
         Path saved = folder.resolve("killed.conf");
         for (int round = 0; round < 3; round++) {
             Process saver = new ProcessBuilder(

@@ -19,12 +19,14 @@ import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.RandomKeyspace;
 import org.clusterarium.embeddednode.data.rdb.RealServer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The keyspace after a reload of RDB file or AOF equals the one before, here and on a real server, whoever wrote the files. */
+@Tag("slow")
 class ReloadTest {
     private static final int CHANGES = 400;
 

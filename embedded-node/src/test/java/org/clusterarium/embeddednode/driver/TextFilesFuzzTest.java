@@ -9,10 +9,12 @@ import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigFile;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.data.rdb.Mutations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The AOF's manifest and redis.conf, damaged: understood or refused with the reason. */
+@Tag("slow")
 class TextFilesFuzzTest {
     private static final int INPUTS = Mutations.inputs(100_000);
 

@@ -14,9 +14,11 @@ import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules of ACL users mean the same here as in redis-server 7.0, and are told in the same words. */
+@Tag("slow")
 class AclSameAsRedisTest {
     private static final int USERS = 400;
     private static final int MOST_RULES = 12;

@@ -8,10 +8,12 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Random commands on hashes with expiring fields give the same replies and leave the same data here and in the server that the node answers as. */
+@Tag("slow")
 class FieldExpirySameAsServersTest {
     private static final int SEQUENCES = 6;
 

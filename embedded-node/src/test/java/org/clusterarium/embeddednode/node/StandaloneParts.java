@@ -117,11 +117,6 @@ final class StandaloneParts implements NodeParts {
             }
 
             @Override
-            public long replicaOffset(String ip, int port) {
-                return -1;
-            }
-
-            @Override
             public void propagate(int db, byte[][] command) {
                 StringBuilder line = new StringBuilder().append(db).append(':');
                 for (byte[] argument : command) {

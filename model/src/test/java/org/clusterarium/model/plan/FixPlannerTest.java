@@ -25,6 +25,7 @@ import org.clusterarium.model.topology.OpenSlot;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FixPlannerTest {
@@ -34,6 +35,7 @@ class FixPlannerTest {
 
     /** Every combination of claims, marks and keys on four masters, twelve slots at a time. */
     @Test
+    @Tag("slow")
     void afterwardsEverySlotHasOneOwnerWithAllItsKeysAndNoMarks() {
         Seeds.each(600, random -> {
             int damaged = random.nextInt(1, 13);

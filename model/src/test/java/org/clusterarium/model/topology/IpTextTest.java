@@ -18,7 +18,7 @@ class IpTextTest {
                 "1:2:3:4:5:6:7:8",
                 "::ffff:1.2.3.4"
             })
-    void literal_addresses_are_accepted(String text) {
+    void literalAddressesAreAccepted(String text) {
         assertThat(IpText.normalised(text)).isEqualTo(text);
     }
 
@@ -36,7 +36,7 @@ class IpTextTest {
                 ":::",
                 "g::1"
             })
-    void everything_else_is_not(String text) {
+    void everythingElseIsNot(String text) {
         assertThat(IpText.normalised(text)).isNull();
     }
 }

@@ -137,13 +137,6 @@ public final class Simulation {
         wire.hostDown(host.address());
     }
 
-    /** Starts every dead node of a host. */
-    public void bootHost(SimulatedHost host) {
-        host.nodes().stream()
-                .filter(node -> node.state() == ProcessState.KILLED)
-                .forEach(this::boot);
-    }
-
     /**
      * Gives a host another address.
      *

@@ -18,7 +18,6 @@ import javafx.scene.control.RadioButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
@@ -250,13 +249,6 @@ public final class FormPane extends VBox {
                         .findFirst()
                         .orElse(control)
                 : control;
-    }
-
-    /** Lets a control take the room that is left. */
-    public void grow(Node control) {
-        if (control.getParent() != null) {
-            VBox.setVgrow(control.getParent(), Priority.ALWAYS);
-        }
     }
 
     /** A node in a list of choices. */

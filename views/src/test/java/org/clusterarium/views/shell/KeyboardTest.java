@@ -25,11 +25,13 @@ import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** A user without a mouse. */
+@Tag("slow")
 class KeyboardTest {
     private final SampleOperations operations = new SampleOperations();
     private final FxRobot robot = new FxRobot();

@@ -22,11 +22,13 @@ import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.operation.StagedPlan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Slots dragged onto the owners' legend through the whole window with the mouse. */
+@Tag("slow")
 class WindowDragTest {
     private final SampleOperations port = new SampleOperations();
     private final FxRobot robot = new FxRobot();

@@ -1,7 +1,6 @@
 package org.clusterarium.embeddednode.protocol.bus;
 
 import java.util.Objects;
-import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +18,6 @@ public record BusAddress(String ip, int port, int otherPort, int busPort) {
     /** The same ports at another address. */
     public BusAddress withIp(String newIp) {
         return newIp.equals(ip) ? this : new BusAddress(newIp, port, otherPort, busPort);
-    }
-
-    public NodeAddress toNodeAddress() {
-        return new NodeAddress(ip, port, busPort);
     }
 
     /** Written out, as is the hash: simulations ask this with nearly every word of gossip, and mostly of the same object. */

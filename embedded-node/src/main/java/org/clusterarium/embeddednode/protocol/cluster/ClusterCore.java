@@ -281,10 +281,6 @@ public final class ClusterCore implements ClusterService {
         return roles;
     }
 
-    SlotOwnership slots() {
-        return slots;
-    }
-
     FailureDetection failures() {
         return failures;
     }

@@ -26,10 +26,6 @@ enum FlagText {
         this.bit = bit;
     }
 
-    String text() {
-        return text;
-    }
-
     int bit() {
         return bit;
     }

@@ -101,10 +101,6 @@ abstract class Migration {
         }
     }
 
-    String message() {
-        return message;
-    }
-
     /** Its entry in CLUSTER GETSLOTMIGRATIONS. A replica of the target knows no nodes. */
     void write(ReplyWriter reply) {
         reply.map(source == null ? 10 : 12);

@@ -87,16 +87,6 @@ public final class ReplicationCore implements ReplicationService {
     }
 
     @Override
-    public long replicaOffset(String ip, int port) {
-        for (AttachedReplica replica : replicas.online()) {
-            if (replica.listeningPort == port && replica.ip().equals(ip)) {
-                return replica.acknowledgedOffset;
-            }
-        }
-        return -1;
-    }
-
-    @Override
     public void propagate(int db, byte[][] command) {
         if (node.persistence().isLoading()) {
             return;

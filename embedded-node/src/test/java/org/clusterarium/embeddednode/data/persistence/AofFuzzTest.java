@@ -22,10 +22,12 @@ import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.rdb.Mutations;
 import org.clusterarium.embeddednode.node.NodeFactory;
 import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Append-only files, damaged: read up to a cut end, or refused with the place of the damage. */
+@Tag("slow")
 class AofFuzzTest {
     private static final FunctionStore NO_FUNCTIONS = new FunctionStore() {
         @Override

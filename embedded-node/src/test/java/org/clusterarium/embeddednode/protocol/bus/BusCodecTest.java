@@ -27,7 +27,7 @@ class BusCodecTest {
 
     @ParameterizedTest
     @MethodSource("captured")
-    void a_captured_packet_decodes_and_encodes_to_the_same_bytes(String name) {
+    void aCapturedPacketDecodesAndEncodesToTheSameBytes(String name) {
         byte[] packet = CAPTURED.get(name);
         BusMessage message = decode(packet);
         assertThat(BusCodec.encode(message)).isEqualTo(packet);
@@ -35,14 +35,14 @@ class BusCodecTest {
     }
 
     @Test
-    void the_captures_hold_every_type_but_module() {
+    void theCapturesHoldEveryTypeButModule() {
         Set<BusMessageType> seen = EnumSet.noneOf(BusMessageType.class);
         CAPTURED.values().forEach(packet -> seen.add(decode(packet).type()));
         assertThat(EnumSet.complementOf(EnumSet.copyOf(seen))).containsExactly(BusMessageType.MODULE);
     }
 
     @Test
-    void a_captured_header_is_read_field_by_field() {
+    void aCapturedHeaderIsReadFieldByField() {
         BusMessage.Fail fail = (BusMessage.Fail) decode(CAPTURED.get("redis-7.0.15/FAIL"));
         assertThat(fail.failed().value()).isEqualTo("2225a84b1425f35eb528a19b138298926d7ab2c9");
         assertThat(fail.header().sender().value()).isEqualTo("89028f6b8e96f09aff5bea60997f6edcbf44931f");
@@ -56,7 +56,7 @@ class BusCodecTest {
     }
 
     @Test
-    void extensions_of_newer_servers_are_read() {
+    void extensionsOfNewerServersAreRead() {
         assertThat(extensionTypes())
                 .contains(
                         PingExtension.Hostname.class,
@@ -78,7 +78,7 @@ class BusCodecTest {
     }
 
     @Test
-    void a_module_message_survives_the_round_trip() {
+    void aModuleMessageSurvivesTheRoundTrip() {
         BusMessage.Module module = new BusMessage.Module(header(0), 0x1122334455667788L, 7, new byte[] {1, 2, 3});
         byte[] packet = BusCodec.encode(module);
         assertThat(packet).hasSize(2256 + 13 + 3);
@@ -89,7 +89,7 @@ class BusCodecTest {
     }
 
     @Test
-    void a_light_publish_has_a_head_of_sixteen_bytes() {
+    void aLightPublishHasAHeadOfSixteenBytes() {
         byte[] packet = BusCodec.encode(new BusMessage.LightPublish(true, bytes("news"), bytes("hello")));
         assertThat(packet).hasSize(16 + 8 + 4 + 5);
         assertThat(ByteBuffer.wrap(packet).getShort(12)).isEqualTo((short) 0x800a);
@@ -99,7 +99,7 @@ class BusCodecTest {
     }
 
     @Test
-    void extensions_are_padded_to_eight_bytes_and_counted() {
+    void extensionsArePaddedToEightBytesAndCounted() {
         BusMessage ping = new BusMessage.Ping(
                 header(BusFlags.MESSAGE_EXT_DATA),
                 Gossip.NONE,
@@ -111,7 +111,7 @@ class BusCodecTest {
     }
 
     @Test
-    void a_host_name_that_would_break_nodes_conf_is_kept_out() {
+    void aHostNameThatWouldBreakNodesConfIsKeptOut() {
         BusMessage ping = new BusMessage.Ping(
                 header(BusFlags.MESSAGE_EXT_DATA), Gossip.NONE, List.of(new PingExtension.Hostname("a\nb master")));
         BusMessage.Ping read = (BusMessage.Ping) decode(BusCodec.encode(ping));
@@ -119,7 +119,7 @@ class BusCodecTest {
     }
 
     @Test
-    void packets_that_break_the_rules_are_ignored_with_a_reason() {
+    void packetsThatBreakTheRulesAreIgnoredWithAReason() {
         byte[] fail = CAPTURED.get("redis-7.0.15/FAIL");
         assertIgnored(with(fail, BusLayout.VERSION + 1, 2), "other protocol version");
         assertIgnored(with(fail, BusLayout.TYPE + 1, 11), "Received unknown packet type: 11");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BusFrameDecoderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 8, 9, 2256, 4096, 1_000_000})
-    void packets_come_out_whole_however_the_stream_is_sliced(int slice) {
+    void packetsComeOutWholeHoweverTheStreamIsSliced(int slice) {
         Collection<byte[]> packets = CapturedPackets.all().values();
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         packets.forEach(stream::writeBytes);
@@ -28,7 +28,7 @@ class BusFrameDecoderTest {
     }
 
     @Test
-    void a_stream_that_is_not_a_bus_stream_is_an_error_after_eight_bytes() {
+    void aStreamThatIsNotABusStreamIsAnErrorAfterEightBytes() {
         assertThat(errorOf("GET / HT".getBytes(java.nio.charset.StandardCharsets.US_ASCII)))
                 .contains("signature");
         assertThat(errorOf(new byte[] {'R', 'C', 'm', 'b', 0, 0, 0, 15})).contains("length");
@@ -36,7 +36,7 @@ class BusFrameDecoderTest {
     }
 
     @Test
-    void an_announced_length_above_the_limit_is_an_error_and_nothing_more_is_read() {
+    void anAnnouncedLengthAboveTheLimitIsAnErrorAndNothingMoreIsRead() {
         BusFrameDecoder decoder = new BusFrameDecoder(4352);
         byte[] head = {'R', 'C', 'm', 'b', 0, 0, 0x11, 1};
         assertThat(decoder.feed(head, 0, head.length)).isEmpty();

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mutated real packets; {@code -Dfuzz.inputs=N} changes how many. */
+@Tag("slow")
 class BusFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 500_000);
     private static final long SEED = Long.getLong("fuzz.seed", 20261121L);
@@ -35,7 +37,7 @@ class BusFuzzTest {
     private final NodeRandom random = new NodeRandom(SEED);
 
     @Test
-    void no_mutated_packet_makes_the_codec_throw_and_what_decodes_encodes_stably() {
+    void noMutatedPacketMakesTheCodecThrowAndWhatDecodesEncodesStably() {
         List<byte[]> seeds = new ArrayList<>(CapturedPackets.all().values());
         seeds.add(BusCodec.encode(new BusMessage.LightPublish(false, new byte[] {'c'}, new byte[] {'m'})));
         int decoded = 0;
@@ -57,7 +59,7 @@ class BusFuzzTest {
     }
 
     @Test
-    void no_mutated_stream_makes_the_frame_decoder_throw_or_hold_more_than_it_was_fed() {
+    void noMutatedStreamMakesTheFrameDecoderThrowOrHoldMoreThanItWasFed() {
         List<byte[]> seeds = new ArrayList<>(CapturedPackets.all().values());
         int errors = 0;
         for (int i = 0; i < INPUTS / 10; i++) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class BusLayoutTest {
     @Test
-    void the_twenty_one_offsets_of_the_header_are_those_of_the_servers() {
+    void theTwentyOneOffsetsOfTheHeaderAreThoseOfTheServers() {
         int[] offsets = {
             BusLayout.SIGNATURE, BusLayout.TOTAL_LENGTH, BusLayout.VERSION, BusLayout.PORT, BusLayout.TYPE,
             BusLayout.COUNT, BusLayout.CURRENT_EPOCH, BusLayout.CONFIG_EPOCH, BusLayout.OFFSET, BusLayout.SENDER,
@@ -21,7 +21,7 @@ class BusLayoutTest {
     }
 
     @Test
-    void lengths_of_the_fixed_messages_are_those_of_the_servers() {
+    void lengthsOfTheFixedMessagesAreThoseOfTheServers() {
         assertThat(BusLayout.FAIL_LENGTH).isEqualTo(2296);
         assertThat(BusLayout.UPDATE_LENGTH).isEqualTo(4352);
         assertThat(BusLayout.GOSSIP_LENGTH).isEqualTo(BusLayout.GOSSIP_OTHER_PORT + 4);

@@ -13,7 +13,7 @@ class FailoverTest {
     private static final long NODE_TIMEOUT = TestCluster.NODE_TIMEOUT_MILLIS;
 
     @Test
-    void the_replica_of_a_killed_master_is_promoted_and_serves_its_slots() {
+    void theReplicaOfAKilledMasterIsPromotedAndServesItsSlots() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -33,7 +33,7 @@ class FailoverTest {
     }
 
     @Test
-    void with_a_node_timeout_of_hours_every_node_is_looked_after() {
+    void withANodeTimeoutOfHoursEveryNodeIsLookedAfter() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember member = cluster.get(0);
         QuietNodes quiet = member.core.state().quiet();
@@ -48,7 +48,7 @@ class FailoverTest {
     }
 
     @Test
-    void the_story_of_a_failover_is_traced_in_order() {
+    void theStoryOfAFailoverIsTracedInOrder() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         replica.traces.clear();
@@ -80,7 +80,7 @@ class FailoverTest {
     }
 
     @Test
-    void votes_and_election_epochs_are_on_disk_before_they_are_sent() {
+    void votesAndElectionEpochsAreOnDiskBeforeTheyAreSent() {
         TestCluster cluster = TestCluster.formed(3, 3);
         cluster.members.forEach(member -> member.effects.clear());
         cluster.kill(cluster.get(0));
@@ -114,7 +114,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_former_master_that_comes_back_follows_the_one_that_replaced_it() {
+    void aFormerMasterThatComesBackFollowsTheOneThatReplacedIt() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         cluster.kill(master);
@@ -127,7 +127,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_minority_neither_fails_a_master_nor_elects_anybody() {
+    void aMinorityNeitherFailsAMasterNorElectsAnybody() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember lonelyMaster = cluster.get(0);
         TestMember itsReplica = cluster.get(3);
@@ -150,7 +150,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_replica_with_old_data_is_not_elected_but_an_operator_may_force_it() {
+    void aReplicaWithOldDataIsNotElectedButAnOperatorMayForceIt() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         replica.replication.dataAgeMillis = Long.MAX_VALUE;
@@ -165,7 +165,7 @@ class FailoverTest {
     }
 
     @Test
-    void of_two_replicas_the_one_with_more_data_wins() {
+    void ofTwoReplicasTheOneWithMoreDataWins() {
         TestCluster cluster = TestCluster.formed(3, 6);
         TestMember behind = cluster.get(3);
         TestMember ahead = cluster.get(6);
@@ -181,7 +181,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_replica_that_must_not_fail_over_stays_a_replica() {
+    void aReplicaThatMustNotFailOverStaysAReplica() {
         TestCluster cluster = TestCluster.formed(3, 3);
         cluster.get(3).config.set(Directives.CLUSTER_REPLICA_NO_FAILOVER, true);
         cluster.run(1000);
@@ -192,7 +192,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_paused_network_suspects_but_an_answer_clears_it() {
+    void aPausedNetworkSuspectsButAnAnswerClearsIt() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember observer = cluster.get(0);
         TestMember subject = cluster.get(1);
@@ -205,7 +205,7 @@ class FailoverTest {
     }
 
     @Test
-    void a_master_without_replicas_that_comes_back_gets_its_slots_back() {
+    void aMasterWithoutReplicasThatComesBackGetsItsSlotsBack() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember master = cluster.get(0);
         cluster.kill(master);
@@ -221,7 +221,7 @@ class FailoverTest {
     }
 
     @Test
-    void without_full_coverage_required_the_rest_goes_on() {
+    void withoutFullCoverageRequiredTheRestGoesOn() {
         TestCluster cluster = TestCluster.formed(3, 0);
         cluster.members.forEach(member -> member.config.set(Directives.CLUSTER_REQUIRE_FULL_COVERAGE, false));
         cluster.kill(cluster.get(0));

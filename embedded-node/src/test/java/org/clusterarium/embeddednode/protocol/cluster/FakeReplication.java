@@ -70,11 +70,6 @@ final class FakeReplication implements ReplicationService {
     }
 
     @Override
-    public long replicaOffset(String ip, int port) {
-        return -1;
-    }
-
-    @Override
     public void propagate(int db, byte[][] command) {
         produced++;
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class FormationTest {
     @Test
-    void a_met_node_is_renamed_to_its_own_id_and_spread_by_gossip() {
+    void aMetNodeIsRenamedToItsOwnIdAndSpreadByGossip() {
         TestCluster cluster = new TestCluster(5);
         TestMember first = cluster.get(0);
         first.cluster("MEET 127.0.0.12 7000");
@@ -23,7 +23,7 @@ class FormationTest {
     }
 
     @Test
-    void a_handshake_that_nobody_answers_is_given_up_after_the_node_timeout() {
+    void aHandshakeThatNobodyAnswersIsGivenUpAfterTheNodeTimeout() {
         TestCluster cluster = new TestCluster(1);
         TestMember lonely = cluster.get(0);
         lonely.cluster("MEET 127.0.0.99 7000");
@@ -34,7 +34,7 @@ class FormationTest {
     }
 
     @Test
-    void a_handshake_that_only_one_side_finished_in_time_is_repeated_by_that_side() {
+    void aHandshakeThatOnlyOneSideFinishedInTimeIsRepeatedByThatSide() {
         TestCluster cluster = new TestCluster(2);
         TestMember impatient = cluster.get(0);
         TestMember met = cluster.get(1);
@@ -57,7 +57,7 @@ class FormationTest {
     }
 
     @Test
-    void a_node_that_meets_itself_stays_alone() {
+    void aNodeThatMeetsItselfStaysAlone() {
         TestCluster cluster = new TestCluster(1);
         TestMember narcissus = cluster.get(0);
         String id = narcissus.id();
@@ -68,7 +68,7 @@ class FormationTest {
     }
 
     @Test
-    void fresh_masters_spread_to_different_config_epochs() {
+    void freshMastersSpreadToDifferentConfigEpochs() {
         TestCluster cluster = new TestCluster(6);
         cluster.meetAll();
         cluster.until(
@@ -87,7 +87,7 @@ class FormationTest {
     }
 
     @Test
-    void slots_and_roles_become_known_to_everybody_and_the_cluster_is_ok() {
+    void slotsAndRolesBecomeKnownToEverybodyAndTheClusterIsOk() {
         TestCluster cluster = TestCluster.formed(3, 3);
         for (TestMember member : cluster.members) {
             assertThat(member.cluster("INFO"))
@@ -103,7 +103,7 @@ class FormationTest {
     }
 
     @Test
-    void a_master_that_comes_back_is_not_ok_before_two_seconds() {
+    void aMasterThatComesBackIsNotOkBeforeTwoSeconds() {
         TestCluster cluster = new TestCluster(1);
         TestMember only = cluster.get(0);
         only.cluster("ADDSLOTSRANGE 0 16383");
@@ -117,7 +117,7 @@ class FormationTest {
     }
 
     @Test
-    void a_newborn_master_without_data_is_ok_as_soon_as_all_slots_are_served() {
+    void aNewbornMasterWithoutDataIsOkAsSoonAsAllSlotsAreServed() {
         TestCluster cluster = new TestCluster(1);
         TestMember only = cluster.get(0);
         cluster.run(300);
@@ -128,7 +128,7 @@ class FormationTest {
     }
 
     @Test
-    void a_forgotten_node_is_not_brought_back_by_gossip_for_a_minute() {
+    void aForgottenNodeIsNotBroughtBackByGossipForAMinute() {
         TestCluster cluster = TestCluster.formed(3, 1);
         TestMember forgetful = cluster.get(0);
         TestMember forgotten = cluster.get(3);
@@ -141,7 +141,7 @@ class FormationTest {
     }
 
     @Test
-    void a_node_that_comes_back_with_another_id_leaves_an_entry_without_address() {
+    void aNodeThatComesBackWithAnotherIdLeavesAnEntryWithoutAddress() {
         TestCluster cluster = TestCluster.formed(3, 1);
         TestMember replaced = cluster.get(3);
         KnownNode former = cluster.get(0).seen(replaced);
@@ -153,7 +153,7 @@ class FormationTest {
     }
 
     @Test
-    void a_node_restarted_from_its_nodes_conf_is_the_same_member() {
+    void aNodeRestartedFromItsNodesConfIsTheSameMember() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(4);
         String id = replica.id();
@@ -168,7 +168,7 @@ class FormationTest {
     }
 
     @Test
-    void a_host_name_reaches_the_others_and_its_removal_too() {
+    void aHostNameReachesTheOthersAndItsRemovalToo() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember named = cluster.get(0);
         named.config.set(org.clusterarium.embeddednode.config.Directives.CLUSTER_ANNOUNCE_HOSTNAME, "node-a.example");

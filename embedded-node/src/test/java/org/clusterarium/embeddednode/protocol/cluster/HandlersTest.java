@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class HandlersTest {
     @Test
-    void every_kind_of_bus_message_has_a_handler() {
+    void everyKindOfBusMessageHasAHandler() {
         Set<Class<?>> kinds = new LinkedHashSet<>();
         collect(BusMessage.class, kinds);
         TestCluster cluster = new TestCluster(1);

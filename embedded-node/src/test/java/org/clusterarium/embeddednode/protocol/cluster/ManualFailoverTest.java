@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ManualFailoverTest {
     @Test
-    void master_and_replica_change_places_without_waiting_and_without_a_failure() {
+    void masterAndReplicaChangePlacesWithoutWaitingAndWithoutAFailure() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -48,7 +48,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    void the_master_tells_no_offset_before_its_migrate_is_over() {
+    void theMasterTellsNoOffsetBeforeItsMigrateIsOver() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -62,7 +62,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    void it_is_given_up_after_five_seconds_when_the_replica_cannot_catch_up() {
+    void itIsGivenUpAfterFiveSecondsWhenTheReplicaCannotCatchUp() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -79,7 +79,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    void takeover_needs_nobody() {
+    void takeoverNeedsNobody() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         List.of(0, 1, 2).forEach(i -> cluster.kill(cluster.get(i)));

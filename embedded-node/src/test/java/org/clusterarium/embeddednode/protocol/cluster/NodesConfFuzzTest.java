@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.embeddednode.data.rdb.Mutations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** nodes.conf of real servers, damaged: understood or refused. */
+@Tag("slow")
 class NodesConfFuzzTest {
     private static final int INPUTS = Mutations.inputs(100_000);
 

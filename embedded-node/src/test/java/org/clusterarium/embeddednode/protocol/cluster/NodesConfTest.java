@@ -50,14 +50,14 @@ class NodesConfTest {
                 "redis-7.4.1.nodes.conf.running",
                 "valkey-8.0.1.nodes.conf.running"
             })
-    void a_file_of_a_real_server_is_read_and_written_with_the_same_content(String name) throws IOException {
+    void aFileOfARealServerIsReadAndWrittenWithTheSameContent(String name) throws IOException {
         String text = resource(name);
         String expected = sortedWithoutTimes(text).replace(" :0@0 ", " :6379@16379 ");
         assertThat(sortedWithoutTimes(reload(text))).isEqualTo(expected);
     }
 
     @Test
-    void whoever_reads_it_later_finds_the_votes_that_were_saved_and_no_others() {
+    void whoeverReadsItLaterFindsTheVotesThatWereSavedAndNoOthers() {
         TestMember member = TestCluster.formed(3, 0).get(0);
         ClusterState state = member.core.state();
         state.lastVoteEpoch = 7;
@@ -70,13 +70,13 @@ class NodesConfTest {
     }
 
     @Test
-    void host_names_of_7_2_and_valkey_are_kept_apart_from_their_auxiliary_fields() throws IOException {
+    void hostNamesOf72AndValkeyAreKeptApartFromTheirAuxiliaryFields() throws IOException {
         assertThat(reload(resource("valkey-8.0.1.nodes.conf.hostname")))
                 .contains(" 127.0.0.31:6379@16379,node-a.example master");
     }
 
     @Test
-    void blank_lines_any_order_and_a_missing_bus_port_are_fine() {
+    void blankLinesAnyOrderAndAMissingBusPortAreFine() {
         String text = "\n" + OTHER + " 127.0.0.2:7001 slave " + ID + " 0 0 3 connected\n\nvars currentEpoch 9"
                 + " lastVoteEpoch 8\n" + MYSELF + "\n\n";
         NodesConf conf = NodesConf.parse(text);
@@ -89,7 +89,7 @@ class NodesConfTest {
     }
 
     @Test
-    void open_slots_survive() {
+    void openSlotsSurvive() {
         String text = ID + " 127.0.0.1:7000@17000 myself,master - 0 0 3 connected 0-5 [3->-" + OTHER + "] [77-<-"
                 + OTHER + "]\n" + OTHER + " 127.0.0.2:7000@17000 master - 0 0 4 connected 77\n";
         assertThat(reload(text)).contains(" 0-5 [3->-" + OTHER + "] [77-<-" + OTHER + "]");
@@ -109,14 +109,14 @@ class NodesConfTest {
                 ID + " 127.0.0.1:7000@17000 myself,master - 0 0 3 connected [5-?-" + OTHER + "]\n",
                 "0123 127.0.0.1:7000@17000 myself,master - 0 0 3 connected\n",
             })
-    void a_broken_line_is_named(String text) {
+    void aBrokenLineIsNamed(String text) {
         assertThatThrownBy(() -> NodesConf.parse(text))
                 .isInstanceOf(CorruptNodesConfException.class)
                 .hasMessageStartingWith("Unrecoverable error: corrupted cluster config file, line 1: ");
     }
 
     @Test
-    void exactly_one_node_is_myself() {
+    void exactlyOneNodeIsMyself() {
         assertThatThrownBy(() -> NodesConf.parse("vars currentEpoch 1 lastVoteEpoch 1\n"))
                 .isInstanceOf(CorruptNodesConfException.class)
                 .hasMessageContaining("myself");

@@ -12,7 +12,7 @@ class OwnershipTest {
     private static final String FOO_SLOT = "12182";
 
     @Test
-    void a_stale_claim_is_answered_with_an_update_that_makes_the_claimant_give_in() {
+    void aStaleClaimIsAnsweredWithAnUpdateThatMakesTheClaimantGiveIn() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember stale = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -33,7 +33,7 @@ class OwnershipTest {
     }
 
     @Test
-    void a_reshard_by_hand_redirects_at_every_stage() {
+    void aReshardByHandRedirectsAtEveryStage() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember source = cluster.get(2);
         TestMember target = cluster.get(0);
@@ -70,7 +70,7 @@ class OwnershipTest {
     }
 
     @Test
-    void open_slots_are_in_nodes_conf_before_the_operator_hears_of_it() {
+    void openSlotsAreInNodesConfBeforeTheOperatorHearsOfIt() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember source = cluster.get(2);
         source.effects.clear();
@@ -86,7 +86,7 @@ class OwnershipTest {
     }
 
     @Test
-    void many_slots_moved_one_after_the_other_are_synced_once_in_a_round() {
+    void manySlotsMovedOneAfterTheOtherAreSyncedOnceInARound() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember target = cluster.get(0);
         TestMember source = cluster.get(2);
@@ -129,7 +129,7 @@ class OwnershipTest {
     }
 
     @Test
-    void a_claim_that_costs_keys_is_synced_at_once() {
+    void aClaimThatCostsKeysIsSyncedAtOnce() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember loser = cluster.get(2);
         TestMember winner = cluster.get(0);
@@ -143,7 +143,7 @@ class OwnershipTest {
     }
 
     @Test
-    void a_master_that_gives_away_its_last_slot_becomes_a_replica_of_the_receiver() {
+    void aMasterThatGivesAwayItsLastSlotBecomesAReplicaOfTheReceiver() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember poor = cluster.get(0);
         TestMember rich = cluster.get(1);
@@ -154,7 +154,7 @@ class OwnershipTest {
     }
 
     @Test
-    void keys_of_a_slot_that_is_lost_are_deleted() {
+    void keysOfASlotThatIsLostAreDeleted() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember loser = cluster.get(2);
         TestMember winner = cluster.get(0);
@@ -167,7 +167,7 @@ class OwnershipTest {
     }
 
     @Test
-    void a_spare_replica_moves_to_an_orphaned_master_after_five_seconds() {
+    void aSpareReplicaMovesToAnOrphanedMasterAfterFiveSeconds() {
         TestCluster cluster = TestCluster.formed(3, 4);
         TestMember orphaned = cluster.get(1);
         cluster.kill(cluster.get(4));
@@ -179,7 +179,7 @@ class OwnershipTest {
     }
 
     @Test
-    void no_replica_moves_when_that_is_not_allowed() {
+    void noReplicaMovesWhenThatIsNotAllowed() {
         TestCluster cluster = TestCluster.formed(3, 4);
         cluster.members.forEach(member -> member.config.set(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION, false));
         cluster.kill(cluster.get(4));

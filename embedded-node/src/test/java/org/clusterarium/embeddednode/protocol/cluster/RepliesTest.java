@@ -59,7 +59,7 @@ class RepliesTest {
     }
 
     @Test
-    void slots_of_a_healthy_cluster() {
+    void slotsOfAHealthyCluster() {
         TestMember member = like("healthy 3+3", "127.0.0.31", 14);
         assertThat(plain(member.cluster("SLOTS")))
                 .isEqualTo(
@@ -67,7 +67,7 @@ class RepliesTest {
     }
 
     @Test
-    void slots_with_a_failed_master_and_a_split_range() {
+    void slotsWithAFailedMasterAndASplitRange() {
         TestMember member = like("one master fail", "127.0.0.33", 14);
         assertThat(plain(member.cluster("SLOTS")))
                 .isEqualTo(captured("one master fail", "127.0.0.33", "CLUSTER SLOTS")
@@ -75,7 +75,7 @@ class RepliesTest {
     }
 
     @Test
-    void slots_tell_host_names() {
+    void slotsTellHostNames() {
         TestMember member = like("hostname announced", "127.0.0.33", 14);
         assertThat(plain(member.cluster("SLOTS")))
                 .isEqualTo(captured("hostname announced", "127.0.0.33", "CLUSTER SLOTS")
@@ -83,7 +83,7 @@ class RepliesTest {
     }
 
     @Test
-    void shards_of_a_healthy_cluster_in_any_order() {
+    void shardsOfAHealthyClusterInAnyOrder() {
         TestMember member = like("healthy 3+3", "127.0.0.31", 14);
         assertThat(shards(plain(member.cluster("SHARDS"))))
                 .containsExactlyInAnyOrderElementsOf(shards(
@@ -91,7 +91,7 @@ class RepliesTest {
     }
 
     @Test
-    void shards_of_a_fresh_node() {
+    void shardsOfAFreshNode() {
         TestMember member = like("fresh single node", "127.0.0.31", 0);
         assertThat(plain(member.cluster("SHARDS")))
                 .isEqualTo(captured("fresh single node", "127.0.0.31", "CLUSTER SHARDS")
@@ -105,7 +105,7 @@ class RepliesTest {
     }
 
     @Test
-    void info_and_nodes_of_a_fresh_node() {
+    void infoAndNodesOfAFreshNode() {
         TestMember member = like("fresh single node", "127.0.0.31", 0);
         String info =
                 captured("fresh single node", "127.0.0.31", "CLUSTER INFO").replace("epoch:0", "epoch:5");
@@ -117,7 +117,7 @@ class RepliesTest {
     }
 
     @Test
-    void a_link_is_described_by_six_fields() {
+    void aLinkIsDescribedBySixFields() {
         TestCluster cluster = TestCluster.formed(3, 0);
         String captured = captured("healthy 3+3", "127.0.0.31", "CLUSTER LINKS").replaceAll(":\\d+\n", ":N\n");
         String first =
@@ -129,7 +129,7 @@ class RepliesTest {
     }
 
     @Test
-    void errors_have_the_texts_of_the_server() {
+    void errorsHaveTheTextsOfTheServer() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -184,7 +184,7 @@ class RepliesTest {
     }
 
     @Test
-    void redirects_follow_the_preferred_endpoint() {
+    void redirectsFollowThePreferredEndpoint() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember asked = cluster.get(0);
         assertThat(asked.ask("GET", "foo")).isEqualTo("-MOVED 12182 127.0.0.13:7000\r\n");
@@ -197,7 +197,7 @@ class RepliesTest {
     }
 
     @Test
-    void a_replica_serves_reads_only_after_readonly() {
+    void aReplicaServesReadsOnlyAfterReadonly() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(5);
         assertThat(replica.ask("GET", "foo")).isEqualTo("-MOVED 12182 127.0.0.13:7000\r\n");
@@ -209,7 +209,7 @@ class RepliesTest {
     }
 
     @Test
-    void a_slot_without_owner_and_a_cluster_that_is_down_are_told_apart() {
+    void aSlotWithoutOwnerAndAClusterThatIsDownAreToldApart() {
         TestCluster cluster = new TestCluster(1);
         TestMember only = cluster.get(0);
         assertThat(only.ask("GET", "foo")).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
@@ -222,7 +222,7 @@ class RepliesTest {
     }
 
     @Test
-    void reset_hard_leaves_a_stranger_without_epochs() {
+    void resetHardLeavesAStrangerWithoutEpochs() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         String id = replica.id();
@@ -237,7 +237,7 @@ class RepliesTest {
     }
 
     @Test
-    void bump_epoch_answers_whether_it_had_to() {
+    void bumpEpochAnswersWhetherItHadTo() {
         TestCluster cluster = TestCluster.formed(3, 0);
         assertThat(cluster.get(0).cluster("BUMPEPOCH")).isEqualTo("+BUMPED 4\r\n");
         assertThat(cluster.get(0).cluster("BUMPEPOCH")).isEqualTo("+STILL 4\r\n");

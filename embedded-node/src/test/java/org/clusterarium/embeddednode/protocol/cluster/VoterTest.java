@@ -67,7 +67,7 @@ class VoterTest {
     }
 
     @Test
-    void a_proper_request_gets_the_vote_once_per_epoch() {
+    void aProperRequestGetsTheVoteOncePerEpoch() {
         long epoch = nextEpoch();
         assertThat(asks(candidate, epoch, master.configEpoch, master.slots(), 0))
                 .isTrue();
@@ -78,7 +78,7 @@ class VoterTest {
     }
 
     @Test
-    void two_votes_about_one_master_need_two_node_timeouts_between_them() {
+    void twoVotesAboutOneMasterNeedTwoNodeTimeoutsBetweenThem() {
         assertThat(asksProperly()).isTrue();
         assertThat(asksProperly()).isFalse();
         assertThat(lastDenial()).contains("can't vote about this master before 4000 milliseconds");
@@ -86,14 +86,14 @@ class VoterTest {
 
     /** Two who ask in the same moment take the votes from each other; the loser shall not have to wait. */
     @Test
-    void valkey_votes_about_a_master_again_in_the_next_epoch() {
+    void valkeyVotesAboutAMasterAgainInTheNextEpoch() {
         vote(ServerVersion.VALKEY_9_1);
         assertThat(asksProperly()).isTrue();
         assertThat(asksProperly()).isTrue();
     }
 
     @Test
-    void an_old_epoch_is_denied() {
+    void anOldEpochIsDenied() {
         voter.core.state().currentEpoch += 5;
         assertThat(asks(candidate, voter.core.state().currentEpoch - 1, master.configEpoch, master.slots(), 0))
                 .isFalse();
@@ -101,7 +101,7 @@ class VoterTest {
     }
 
     @Test
-    void a_master_that_is_up_is_not_replaced_unless_an_operator_wants_it() {
+    void aMasterThatIsUpIsNotReplacedUnlessAnOperatorWantsIt() {
         master.set(BusFlags.FAIL, false);
         assertThat(asksProperly()).isFalse();
         assertThat(lastDenial()).contains("its master is up");
@@ -110,13 +110,13 @@ class VoterTest {
     }
 
     @Test
-    void a_master_gets_no_vote() {
+    void aMasterGetsNoVote() {
         assertThat(asks(cluster.get(2), nextEpoch(), 9, SlotSet.EMPTY, 0)).isFalse();
         assertThat(lastDenial()).contains("it is a master node");
     }
 
     @Test
-    void a_claim_older_than_the_owner_of_a_slot_is_denied() {
+    void aClaimOlderThanTheOwnerOfASlotIsDenied() {
         voter.core.state().assign(5, voter.core.state().myself);
         assertThat(asks(
                         candidate,
@@ -129,7 +129,7 @@ class VoterTest {
     }
 
     @Test
-    void a_voter_without_slots_stays_silent() {
+    void aVoterWithoutSlotsStaysSilent() {
         voter.core.state().clearSlots(voter.core.state().myself);
         assertThat(asksProperly()).isFalse();
     }

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.clusterarium.test.Repository;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FormatTest {
     @Test
     void everyJavaFileIsFormatted() throws IOException {
-        assertThat(SourceFormatter.unformatted(Repository.root()))
+        assertThat(SourceFormatter.unformatted(Path.of("../..")))
                 .as("run: mvn -q -f .mvn/format")
                 .isEmpty();
     }

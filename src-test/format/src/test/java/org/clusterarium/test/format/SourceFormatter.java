@@ -42,7 +42,7 @@ public final class SourceFormatter {
      * build output: formatting all files takes half a minute of processor time.
      */
     public static List<Path> unformatted(Path root) throws IOException {
-        Path memory = root.resolve("src-test/target/formatted");
+        Path memory = root.resolve("src-test/format/target/formatted");
         Set<String> known = Files.exists(memory) ? new HashSet<>(Files.readAllLines(memory)) : Set.of();
         Set<String> inOrder = ConcurrentHashMap.newKeySet();
         List<Path> unformatted;
