@@ -22,11 +22,13 @@
               <includes combine.children="append">
                 <include>org/clusterarium/model/topology/*.java</include>
                 <include>org/clusterarium/model/trace/TraceEvent.java</include>
-                <include>org/clusterarium/model/deployment/CommandBuffer.java</include>
                 <include>org/clusterarium/model/deployment/DeploymentKind.java</include>
                 <include>org/clusterarium/model/deployment/Fault.java</include>
                 <include>org/clusterarium/model/deployment/NodeCommand.java</include>
+                <include>org/clusterarium/model/deployment/NodeReply.java</include>
                 <include>org/clusterarium/model/deployment/ProcessState.java</include>
+                <include>org/clusterarium/model/deployment/Trouble.java</include>
+                <include>org/clusterarium/model/text/PlainText.java</include>
                 <include>org/clusterarium/model/deployment/SecretParameters.java</include>
                 <include>org/clusterarium/model/keyspace/Allocation.java</include>
                 <include>org/clusterarium/model/keyspace/KeyType.java</include>

@@ -20,32 +20,31 @@ import java.util.stream.Stream;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.servers.AuditLog;
-import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.ExchangeListener.Listeners;
 import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.Inspector;
-import org.clusterarium.app.servers.survey.Listeners;
-import org.clusterarium.app.servers.survey.MappedSurvey;
 import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.Survey;
+import org.clusterarium.app.servers.survey.Survey.MappedSurvey;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.deployment.Allowance;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.MemberViews;
-import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -207,7 +206,7 @@ public final class ClusterJob {
             return new Connected(
                     gateway,
                     secrets,
-                    MonitoredGroups.of(told, watching.known()),
+                    NodeObservation.inGroups(told, watching.known()),
                     survey.missed(troublesNow.get(), nodes),
                     troublesNow,
                     watching);
@@ -327,7 +326,7 @@ public final class ClusterJob {
                 }
                 gateway.patience(connectOptions.limits().commandTimeout());
                 gateway.routes(survey.routes());
-                List<NodeObservation> answers = MonitoredGroups.of(survey.answers(), sentinels.known());
+                List<NodeObservation> answers = NodeObservation.inGroups(survey.answers(), sentinels.known());
                 names = new PlainNames(
                         answers.isEmpty() ? ClusterTopology.EMPTY : MergedView.of(MemberViews.of(answers)), List.of());
                 tell(survey.guessed());
@@ -412,7 +411,7 @@ public final class ClusterJob {
         return "No usable answer from " + seed.hostAndPort() + ": " + refused.message()
                 + (refused.code().equals("NOPERM")
                         ? ". This grants what is needed to look at a cluster: "
-                                + AclGrant.line(user, List.of("cluster|nodes", "info"), true)
+                                + AclRights.grant(user, List.of("cluster|nodes", "info"), true)
                         : "");
     }
 

@@ -22,10 +22,10 @@ import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ReplicaFinding;
-import org.clusterarium.model.deployment.AclGrant;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -225,7 +225,7 @@ final class ClusterReport {
             String nodes = silent.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", "));
             console.out()
                     .println("[WARNING] This user may not read INFO, which tells the number of keys. This grants it at "
-                            + nodes + ": " + AclGrant.line(user, List.of("info"), true));
+                            + nodes + ": " + AclRights.grant(user, List.of("info"), true));
         }
     }
 

@@ -15,7 +15,6 @@ import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.topology.SlotText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -160,7 +159,7 @@ final class ClusterWork {
         public SlotSet convert(String text) {
             SlotSet slots;
             try {
-                slots = SlotText.parse(text);
+                slots = SlotSet.parse(text);
             } catch (IllegalArgumentException unreadable) {
                 throw new TypeConversionException(
                         "'" + unreadable.getMessage() + "' is no slot from 0 to 16383, nor a range such as 0-99");

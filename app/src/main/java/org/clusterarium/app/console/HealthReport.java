@@ -17,7 +17,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.AddressId;

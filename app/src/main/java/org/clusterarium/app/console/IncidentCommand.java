@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.history.CollectorHistory;
-import org.clusterarium.model.deployment.HistorySource;
+import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -3,7 +3,7 @@ package org.clusterarium.app.console;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.deployment.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 
 /**
  * Whose keys shall be added up.

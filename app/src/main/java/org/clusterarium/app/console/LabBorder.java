@@ -2,12 +2,12 @@ package org.clusterarium.app.console;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.clusterarium.app.servers.Tunnel;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.lab.LabTunnel;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.TroubleWords;
 

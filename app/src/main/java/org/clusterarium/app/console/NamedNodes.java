@@ -2,7 +2,7 @@ package org.clusterarium.app.console;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.servers.survey.ReaderContext;
+import org.clusterarium.app.servers.survey.Survey.ReaderContext;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.SeedText;

@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
-import org.clusterarium.model.topology.IpText;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /** Finds nodes that got a password without encryption although they are in another network than those that a person named. */
 final class OpenPassword {

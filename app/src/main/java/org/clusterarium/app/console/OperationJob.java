@@ -21,7 +21,7 @@ import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
-import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;

@@ -21,7 +21,6 @@ import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.BackupPlanner;
@@ -253,7 +252,7 @@ public final class OperationPlanner {
         if (role instanceof NodeReply.Unreachable silent) {
             throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
         }
-        InfoReply told = InfoParser.parse(role.text().orElse(""));
+        InfoReply told = InfoReply.of(role);
         told.text("master_host").ifPresent(host -> {
             String master = host + ":" + told.text("master_port").orElse("");
             throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);

@@ -16,8 +16,8 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Commands of {@code clusterarium sentinel} that look once and tell. */
 public final class SentinelJob {

@@ -8,15 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaReport;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.sentinel.OutlookWords;
 import org.clusterarium.views.words.FindingWords;
 

@@ -17,8 +17,8 @@ import org.clusterarium.app.storage.RecordingStore;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.recording.Recording;
@@ -83,7 +83,7 @@ public final class SimulationSources {
     }
 
     private static Scenario copy(ClusterJob.Connected look) {
-        DeploymentSnapshot seen = MonitoredGroups.withSentinels(
+        DeploymentSnapshot seen = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
                         DeploymentSnapshot.EMPTY, look.answers(), Surroundings.REMOTE, WallClock.micros()),
                 look.sentinels());

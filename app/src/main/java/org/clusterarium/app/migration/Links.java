@@ -18,15 +18,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.app.servers.ServerConnection;
-import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.PositionKeys;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +163,7 @@ final class Links implements AutoCloseable {
     }
 
     InfoReply info(NodeAddress server, String section) {
-        return InfoParser.parse(ask(server, Command.of("INFO", section)).text().orElse(""));
+        return InfoReply.of(ask(server, Command.of("INFO", section)));
     }
 
     /** A parameter of the configuration; empty if the server does not tell it. */

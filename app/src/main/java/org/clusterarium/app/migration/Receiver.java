@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.servers.ServerConnection;
 import org.clusterarium.app.storage.OwnerOnly;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;

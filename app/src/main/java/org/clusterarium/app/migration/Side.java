@@ -21,7 +21,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -106,7 +106,7 @@ public final class Side {
         replies.forEach((master, reply) -> reply.join()
                 .text()
                 .ifPresent(info ->
-                        runIds.put(master, InfoParser.parse(info).text("run_id").orElse(master.hostAndPort()))));
+                        runIds.put(master, InfoReply.parse(info).text("run_id").orElse(master.hostAndPort()))));
         return runIds;
     }
 

@@ -15,7 +15,6 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.StreamHead;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -173,9 +172,7 @@ final class Switch {
             commands.add(Command.of("INFO", "replication"));
             List<NodeReply> replies = direction.target().links().send(master.address(), commands);
             Links.required(master.address(), commands.getFirst(), replies.getFirst());
-            InfoReply info = InfoParser.parse(Links.required(master.address(), commands.getLast(), replies.getLast())
-                    .text()
-                    .orElse(""));
+            InfoReply info = InfoReply.of(Links.required(master.address(), commands.getLast(), replies.getLast()));
             StreamHead head = new StreamHead(
                     info.text("master_replid").orElse(""),
                     info.number("master_repl_offset").orElse(0),

@@ -27,7 +27,6 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.Write;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -293,7 +292,7 @@ final class Target implements AutoCloseable {
     void watchMemory() {
         links.exchange(Links.each(layout.addresses(), Command.of("INFO", "stats", "keyspace")))
                 .forEach((master, replies) -> {
-                    InfoReply info = InfoParser.parse(replies.getFirst().text().orElse(""));
+                    InfoReply info = InfoReply.of(replies.getFirst());
                     hasExpiringKeys |= info.hasVolatileKeys()
                             || info.number("expired_keys").orElse(0) > 0;
                     long now = info.number("evicted_keys").orElse(0);

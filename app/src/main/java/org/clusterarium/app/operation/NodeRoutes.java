@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;

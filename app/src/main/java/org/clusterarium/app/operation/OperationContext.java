@@ -5,7 +5,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.servers.DataSource;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 
 /**

@@ -13,7 +13,6 @@ import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
@@ -71,7 +70,7 @@ record ServerFeatures(
     private static final List<String> SCRIPTS = List.of("cmdstat_eval", "cmdstat_evalsha");
 
     static ServerFeatures of(List<NodeReply> replies) {
-        InfoReply info = InfoParser.parse(replies.get(1).text().orElse(""));
+        InfoReply info = InfoReply.of(replies.get(1));
         SortedMap<Integer, Long> keys = info.keysByDatabase();
         int filled = keys.isEmpty() ? 1 : keys.lastKey() + 1;
         boolean isAlone = info.number("cluster_enabled").orElse(1) == 0;
@@ -80,7 +79,7 @@ record ServerFeatures(
         Optional<ReportedVersion> version = ReportedVersion.of(info);
         boolean mixes = databases > 1
                 && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
-        InfoReply used = InfoParser.parse(replies.get(5).text().orElse(""));
+        InfoReply used = InfoReply.of(replies.get(5));
         boolean loses = runsScriptsInTransactions(used)
                         && version.filter(KnownDefect.TRANSACTIONS_TORN::affects)
                                 .isPresent()

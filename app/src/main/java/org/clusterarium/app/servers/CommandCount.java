@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.OwnCommands;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Counts what the nodes do for this program. */

@@ -2,6 +2,8 @@ package org.clusterarium.app.servers;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Reads and writes all data of servers. */
@@ -29,5 +31,17 @@ public interface DataSource {
      */
     default KeyWriter writer(NodeAddress node) throws IOException {
         throw new IOException("Keys cannot be written to " + node.hostAndPort());
+    }
+
+    /** A connection over which one thread writes keys. Any thread may close it, which ends what the other one waits for. */
+    interface KeyWriter extends AutoCloseable {
+        /** Writes what the buffer has, and empties it. Blocks while the server does not take it. */
+        void write(CommandBuffer commands) throws IOException;
+
+        /** Blocks until the next reply is there. */
+        NodeReply reply() throws IOException;
+
+        @Override
+        void close();
     }
 }

@@ -52,4 +52,21 @@ public interface ExchangeListener {
 
     /** One of them. */
     default void answered(Exchange exchange, NodeReply reply) {}
+
+    /** Several listeners of one gateway, told in order. */
+    record Listeners(List<ExchangeListener> all) implements ExchangeListener {
+        public Listeners {
+            all = List.copyOf(all);
+        }
+
+        @Override
+        public void sendingAll(List<Exchange> exchanges) {
+            all.forEach(listener -> listener.sendingAll(exchanges));
+        }
+
+        @Override
+        public void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
+            all.forEach(listener -> listener.answeredAll(exchanges, replies));
+        }
+    }
 }

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.TroubleKind;
-import org.clusterarium.model.parse.AnnouncedHost;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what lettuce, netty, Java's TLS and the tunnel throw into a reply: which kind of trouble, and what was said about it. */

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.jspecify.annotations.Nullable;
 
 /**

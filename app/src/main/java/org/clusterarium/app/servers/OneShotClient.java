@@ -2,6 +2,8 @@ package org.clusterarium.app.servers;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;

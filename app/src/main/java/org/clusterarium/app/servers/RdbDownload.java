@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -62,9 +62,7 @@ final class RdbDownload {
 
     private static long usedBytes(DirectSocket socket) throws IOException {
         socket.write(List.of(NodeCommand.of("INFO", "memory")));
-        return InfoParser.parse(socket.reply().text().orElse(""))
-                .number("used_memory")
-                .orElse(0);
+        return InfoReply.of(socket.reply()).number("used_memory").orElse(0);
     }
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */

@@ -12,11 +12,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
-import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -146,9 +146,7 @@ final class RelayWorker implements AutoCloseable {
     /** All that it has carried out so far, the question included; 0 if it does not tell. */
     private static long commands(DirectSocket node) throws IOException {
         NodeReply reply = ask(node, List.of(NodeCommand.of("INFO", "stats"))).get(0);
-        return InfoParser.parse(reply.text().orElse(""))
-                .number("total_commands_processed")
-                .orElse(0);
+        return InfoReply.of(reply).number("total_commands_processed").orElse(0);
     }
 
     /** Takes groups of the order until there are no more. */

@@ -3,7 +3,8 @@ package org.clusterarium.app.servers;
 import java.util.Set;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 
 /** How long the reply to a command can be at most, if the other side is a server and means well. */
 enum ReplyBound {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.AnnouncedHost;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.AnnouncedHost;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 
 /** Replies of RESP2 out of a connection, and the bytes between them, for one thread: a move of slots reads the names of many thousand keys a second. */
 final class RespReplyReader extends InputStream {

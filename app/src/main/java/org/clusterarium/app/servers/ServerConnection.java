@@ -3,8 +3,8 @@ package org.clusterarium.app.servers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.Consumer;
-import org.clusterarium.model.deployment.CommandBuffer;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 

@@ -15,15 +15,18 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.clusterarium.app.servers.DataSource.KeyWriter;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.CommandPolicy;
-import org.clusterarium.model.deployment.CommandRefusedException;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.MaskedReplies;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.OwnCommands;
+import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -301,7 +304,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         count.sending(commands);
         return way.send().thenApply(answers -> {
             count.answered(node, commands, answers.size());
-            List<NodeReply> replies = MaskedReplies.of(answers, commands);
+            List<NodeReply> replies = SecretParameters.masked(answers, commands);
             List<NodeReply> told = new ArrayList<>(replies);
             told.replaceAll(face::kept);
             while (told.size() < all.size()) {

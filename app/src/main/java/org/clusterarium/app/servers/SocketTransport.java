@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.simulator.lab.LabOptions;

@@ -25,7 +25,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -177,13 +177,11 @@ final class Servers implements AutoCloseable {
     }
 
     String info(NodeAddress server, String field) {
-        return InfoParser.parse(at(server, "INFO", "default").text().orElse(""))
-                .text(field)
-                .orElse("");
+        return InfoReply.of(at(server, "INFO", "default")).text(field).orElse("");
     }
 
     String version() {
-        return ReportedVersion.of(InfoParser.parse(
+        return ReportedVersion.of(InfoReply.parse(
                         at(all().getFirst(), "INFO", "server").text().orElseThrow()))
                 .orElseThrow()
                 .toString();
@@ -327,7 +325,7 @@ final class Servers implements AutoCloseable {
     SortedMap<String, String> content() {
         SortedMap<String, String> content = new TreeMap<>();
         for (NodeAddress master : masters()) {
-            for (int database : InfoParser.parse(
+            for (int database : InfoReply.parse(
                             at(master, "INFO", "keyspace").text().orElseThrow())
                     .keysByDatabase()
                     .keySet()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.Host;
-import org.clusterarium.model.topology.MonitorSettings;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class FullTargetTest {
         filled.must(1, "CONFIG", "SET", "min-replicas-to-write", "1");
         assertThat(commands.execute(reshard)).isEqualTo(1);
         assertThat(commands.err()).as("before any slot is opened").contains("min-replicas-to-write");
-        long used = InfoParser.parse(cluster.send(1, "INFO", "memory").text().orElseThrow())
+        long used = InfoReply.parse(cluster.send(1, "INFO", "memory").text().orElseThrow())
                 .number("used_memory")
                 .orElseThrow();
         filled.must(1, "CONFIG", "SET", "min-replicas-to-write", "0", "maxmemory", Long.toString(used + ROOM_BYTES));

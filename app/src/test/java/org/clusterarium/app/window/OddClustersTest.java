@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.clusterarium.app.servers.GatewayLimits;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
@@ -18,7 +18,7 @@ import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -206,7 +206,7 @@ class OddClustersTest {
     private static long copies(RealCluster cluster) {
         long copies = 0;
         for (int i = 0; i < 6; i++) {
-            copies += InfoParser.parse(text(cluster.send(i, "INFO", "stats")))
+            copies += InfoReply.parse(text(cluster.send(i, "INFO", "stats")))
                     .number("sync_full")
                     .orElse(0);
         }

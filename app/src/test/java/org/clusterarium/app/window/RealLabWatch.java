@@ -3,9 +3,9 @@ package org.clusterarium.app.window;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.watch.ClusterSession;
@@ -15,8 +15,8 @@ import org.clusterarium.app.servers.watch.SentinelWatch;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
-import org.clusterarium.model.observe.MemberFilter;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.SentinelReports;
@@ -55,7 +55,7 @@ final class RealLabWatch implements AutoCloseable {
                         PollRhythm.LAB,
                         (id, announced) -> announced,
                         reachable -> reachable,
-                        answers -> MonitoredGroups.of(lens.look(MemberFilter.withoutRemoved(answers)), told())),
+                        answers -> NodeObservation.inGroups(lens.look(MemberViews.withoutRemoved(answers)), told())),
                 RealLab::nowMicros,
                 () -> new Surroundings(List.of(), Map.of(), probe.report()));
         session.watchedBy(this::told);

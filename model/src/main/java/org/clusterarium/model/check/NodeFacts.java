@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.parse.CopyFigures;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding.Remedy;
-import org.clusterarium.model.parse.CopyFigures;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.topology.NodeId;
 
 /**

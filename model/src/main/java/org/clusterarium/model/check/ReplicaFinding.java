@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
-import org.clusterarium.model.parse.CopyFigures;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;

@@ -12,17 +12,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.AddressId;
-import org.clusterarium.model.topology.DownState;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.InstanceReport;
-import org.clusterarium.model.topology.IpText;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.Opinion;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Compares what Sentinels say with each other and with what the servers say, and finds what would keep them from a failover. */
 public final class SentinelCheck {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.topology.Voters;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
 

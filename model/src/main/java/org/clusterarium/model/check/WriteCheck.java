@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.AnnouncedHost;
 import org.clusterarium.model.text.PlainText;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 
 /** Replies as {@code redis-cli} shows them, or as JSON. */
 public final class ReplyText {

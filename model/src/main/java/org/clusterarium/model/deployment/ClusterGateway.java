@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -114,4 +115,21 @@ public interface ClusterGateway extends AutoCloseable {
     /** Ends every connection; what is under way is answered with {@link NodeReply.Unreachable}. */
     @Override
     void close();
+
+    /**
+     * What a node has done for this program by a moment, so that it is not taken for the work of clients.
+     *
+     * @param answered commands that the node has answered
+     * @param begun how often keys began to move between any servers, which then send each other commands that cannot be counted
+     * @param ended how often that was over
+     */
+    record OwnCommands(long answered, long begun, long ended) {
+        /** Of a gateway that does not count. */
+        public static final OwnCommands NONE = new OwnCommands(0, 0, 0);
+
+        /** How many commands came between two moments; {@link Double#NaN} if keys moved meanwhile. */
+        public double since(OwnCommands earlier) {
+            return begun == earlier.ended ? answered - earlier.answered : Double.NaN;
+        }
+    }
 }

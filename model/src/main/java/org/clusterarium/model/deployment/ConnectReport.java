@@ -1,6 +1,10 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.AddressMap.NodeRoute;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 
 /**
@@ -34,4 +38,14 @@ public record ConnectReport(
     public List<NodeRoute> unreached() {
         return nodes.stream().filter(way -> way.reachable().isEmpty()).toList();
     }
+
+    /**
+     * What became of asking one seed.
+     *
+     * @param trouble why there is no usable answer; empty if there is one
+     * @param version product and number, empty if unknown
+     * @param id in a cluster
+     */
+    public record SeedAnswer(
+            NodeAddress seed, Optional<Trouble> trouble, Shape shape, String version, Optional<NodeId> id) {}
 }

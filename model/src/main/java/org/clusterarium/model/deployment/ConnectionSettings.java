@@ -1,8 +1,15 @@
 package org.clusterarium.model.deployment;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -94,5 +101,173 @@ public record ConnectionSettings(
 
     public ConnectionSettings withName(String newName) {
         return new ConnectionSettings(newName, label, seeds, user, tls, ssh, addressMap, lastKnown, allowance, listing);
+    }
+
+    /** What a deployment is for. PROD asks for a typed confirmation before anything may be changed. */
+    public enum ConnectionLabel {
+        NONE,
+        DEV,
+        STAGE,
+        PROD
+    }
+
+    /**
+     * How connections are encrypted. Names of files, never their content; empty texts mean none.
+     *
+     * @param caFile PEM file of the trusted authorities; empty for the authorities that Java trusts
+     * @param certificateFile PEM file of the client's certificate
+     * @param keyFile PEM file of its private key, PKCS#8, not encrypted
+     * @param serverName sent as SNI, and expected in the certificate; empty for the host name of the address
+     */
+    public record TlsSettings(
+            boolean enabled,
+            String caFile,
+            String certificateFile,
+            String keyFile,
+            String serverName,
+            Verification verification) {
+        public static final TlsSettings OFF = new TlsSettings(false, "", "", "", "", Verification.FULL);
+
+        /** What of the server's certificate is checked. */
+        public enum Verification {
+            /** Who signed it, and that it is for the server's name. */
+            FULL,
+            /** Who signed it, as redis-cli does. */
+            CHAIN,
+            /** Nothing: any server would be accepted. */
+            NOTHING
+        }
+
+        /** Encryption with nothing but the defaults. */
+        public static TlsSettings on() {
+            return OFF.enabled(true);
+        }
+
+        public TlsSettings enabled(boolean newEnabled) {
+            return new TlsSettings(newEnabled, caFile, certificateFile, keyFile, serverName, verification);
+        }
+    }
+
+    /**
+     * An SSH server through which every node is reached.
+     *
+     * @param host name or IP text; empty for no tunnel
+     * @param port 1 … 65535
+     * @param keyFile private key file; empty to log in with a password
+     * @param knownHostsFile whose keys are accepted; empty for {@code ~/.ssh/known_hosts}
+     */
+    public record SshSettings(String host, int port, String user, String keyFile, String knownHostsFile) {
+        public static final int DEFAULT_PORT = 22;
+        public static final SshSettings NONE = new SshSettings("", DEFAULT_PORT, "", "", "");
+
+        public boolean enabled() {
+            return !host.isEmpty();
+        }
+    }
+
+    /**
+     * What the user has decided about the state of a deployment: which risks are accepted, and until when work is announced.
+     *
+     * @param risks the reason of each accepted risk, by the name of its kind of finding
+     * @param workUntilMicros end of the announced work, by the clock of the deployment; 0 for none
+     */
+    public record Allowance(SortedMap<String, String> risks, long workUntilMicros) {
+        public static final Allowance NONE = new Allowance(new TreeMap<>(), 0);
+
+        public Allowance {
+            risks = Collections.unmodifiableSortedMap(new TreeMap<>(risks));
+        }
+
+        public Allowance accepting(String kind, String reason) {
+            SortedMap<String, String> more = new TreeMap<>(risks);
+            more.put(kind, reason);
+            return new Allowance(more, workUntilMicros);
+        }
+
+        public Allowance without(String kind) {
+            SortedMap<String, String> fewer = new TreeMap<>(risks);
+            fewer.remove(kind);
+            return new Allowance(fewer, workUntilMicros);
+        }
+
+        /** The same with kinds that are accepted for once, without a reason. */
+        public Allowance with(Set<String> kinds) {
+            SortedMap<String, String> more = new TreeMap<>(risks);
+            kinds.forEach(kind -> more.putIfAbsent(kind, ""));
+            return new Allowance(more, workUntilMicros);
+        }
+
+        public Allowance withWorkUntil(long micros) {
+            return new Allowance(risks, micros);
+        }
+
+        public boolean hasWorkAt(long nowMicros) {
+            return nowMicros < workUntilMicros;
+        }
+    }
+
+    /**
+     * How the program keeps a saved connection, apart from how it reaches the servers.
+     *
+     * @param group by which the user filters the list; empty for none
+     * @param connects whether the program connects to it when it starts
+     * @param history where its past is read
+     */
+    public record Listing(String group, boolean connects, HistorySource history) {
+        public static final Listing USUAL = new Listing("", true, HistorySource.LOCAL);
+
+        /** The same after the user has closed the connection. */
+        public Listing closed() {
+            return new Listing(group, false, history);
+        }
+    }
+
+    /**
+     * Where the history of a deployment is read.
+     *
+     * @param text as the user wrote it: empty for the file on this computer, {@code http(s)://HOST:PORT} for a collector or Prometheus, or
+     *     {@code ssh://USER@HOST[:PORT][/COLLECTOR_PORT]} for a collector on another computer
+     */
+    public record HistorySource(String text) {
+        public static final HistorySource LOCAL = new HistorySource("");
+
+        private static final String HOST = "(\\[[0-9a-fA-F:]+]|[\\w.-]+)";
+        private static final Pattern SSH =
+                Pattern.compile("ssh://([^@\\s:/]+)@" + HOST + "(?::(\\d{1,5}))?(?:/(\\d{1,5})?)?");
+        private static final Pattern HTTP = Pattern.compile("https?://" + HOST + "(:\\d{1,5})?(/[\\w./-]*)?");
+
+        /** Whether the text is empty, or has one of the forms above. None of them has room for a password. */
+        public boolean isValid() {
+            return isLocal()
+                    || SSH.matcher(text).matches()
+                    || HTTP.matcher(text).matches();
+        }
+
+        public boolean isLocal() {
+            return text.isEmpty();
+        }
+
+        /** The SSH server on which the collector runs; not enabled for other sources. It is used with the user's usual keys. */
+        public SshSettings ssh() {
+            Matcher ssh = SSH.matcher(text);
+            if (!ssh.matches()) {
+                return SshSettings.NONE;
+            }
+            int port = ssh.group(3) == null ? SshSettings.DEFAULT_PORT : Integer.parseInt(ssh.group(3));
+            return new SshSettings(ssh.group(2).replaceAll("[\\[\\]]", ""), port, ssh.group(1), "", "");
+        }
+
+        /** On the SSH server; empty for the usual one. */
+        public OptionalInt collectorPort() {
+            Matcher ssh = SSH.matcher(text);
+            return ssh.matches() && ssh.group(4) != null
+                    ? OptionalInt.of(Integer.parseInt(ssh.group(4)))
+                    : OptionalInt.empty();
+        }
+
+        /** The HTTP address without a slash at its end. */
+        public String base() {
+            return text.replaceAll("/+$", "");
+        }
     }
 }

@@ -2,6 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 
 /** Port to the connections that the application knows and can make. Safe to call from any thread; nothing blocks. */
 public interface Connections {

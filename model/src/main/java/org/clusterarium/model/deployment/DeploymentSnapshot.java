@@ -13,8 +13,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /**
  * A deployment at a moment: all that a view needs to draw it, immutable.

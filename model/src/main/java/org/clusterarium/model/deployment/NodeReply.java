@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.PlainText;
 
 /** What became of a command sent to a node: its reply, or why there is none. */

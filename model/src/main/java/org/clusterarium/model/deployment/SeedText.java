@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.topology.IpText;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /**
  * Seeds as people write them: addresses {@code host:port}, {@code [::1]:7000} or {@code host} (port 6379), and URIs

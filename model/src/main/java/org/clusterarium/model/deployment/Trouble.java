@@ -1,5 +1,7 @@
 package org.clusterarium.model.deployment;
 
+import java.io.IOException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -9,4 +11,109 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param detail what the system or the server said, untranslated; never a secret
  * @param sinceMicros when it began, microseconds of Unix time
  */
-public record Trouble(NodeAddress node, TroubleKind kind, String detail, long sinceMicros) {}
+public record Trouble(NodeAddress node, TroubleKind kind, String detail, long sinceMicros) {
+
+    /** Why a node cannot be reached, or answers with nothing but an error. Each kind has its words and its way out in the window's texts. */
+    public enum TroubleKind {
+        /** Nothing is listening on the address. */
+        REFUSED,
+        /** No connection in time: the address is wrong, or a firewall drops the packets. */
+        TIMED_OUT,
+        /** Connected, but no answer in time. */
+        NO_ANSWER,
+        UNKNOWN_HOST,
+        NO_ROUTE,
+        /** The connection ended before the answer came. */
+        LOST,
+        /** What answered does not speak RESP. */
+        NOT_REDIS,
+        /** The reply is longer than any right answer to the question. */
+        REPLY_TOO_LONG,
+        /** Too few trusted members list the address: it was not asked, and got no password. */
+        NOT_CONFIRMED,
+        /** TLS is on here, but the server does not speak it at this port. */
+        TLS_NOT_SPOKEN,
+        /** TLS is off here, but the server expects it at this port. */
+        TLS_EXPECTED,
+        /** The server's certificate is signed by no trusted authority. */
+        TLS_UNTRUSTED,
+        /** The server's certificate is for another name. */
+        TLS_WRONG_NAME,
+        TLS_EXPIRED,
+        /** The server wants a client certificate, or does not accept the one it got. */
+        TLS_CLIENT_CERTIFICATE,
+        /** A certificate or key file cannot be read. */
+        TLS_FILE,
+        TLS_FAILED,
+        /** The SSH server's key is in no known_hosts file. */
+        SSH_HOST_UNKNOWN,
+        /** The SSH server's key is not the one in known_hosts. */
+        SSH_HOST_CHANGED,
+        /** A line of known_hosts says that the SSH server's key is not to be trusted any more. */
+        SSH_HOST_REVOKED,
+        SSH_LOGIN,
+        SSH_FAILED,
+        PASSWORD_NEEDED,
+        WRONG_PASSWORD,
+        /** A password was given, but the server has none. */
+        PASSWORD_NOT_WANTED,
+        NO_PERMISSION,
+        /** It tells how many keys it has, and not in which slots. */
+        KEYS_UNCOUNTED,
+        PROTECTED_MODE,
+        LOADING,
+        /** A script or a function has been running for longer than busy-reply-threshold, and nothing else is answered. */
+        BUSY,
+        TOO_MANY_CLIENTS,
+        /** A Sentinel, which is not a data node. */
+        SENTINEL,
+        /** Commands of lessons reach the servers of their own lab only. */
+        OUTSIDE_LAB,
+        OTHER;
+
+        /** The kind of an error reply ({@code server.c}, {@code acl.c}, {@code networking.c}). */
+        public static TroubleKind ofError(String message) {
+            if (message.startsWith("NOAUTH")
+                    || message.contains("HELLO must be called with the client already authenticated")) {
+                return PASSWORD_NEEDED;
+            }
+            if (message.startsWith("WRONGPASS") || message.startsWith("ERR invalid password")) {
+                return WRONG_PASSWORD;
+            }
+            if (message.contains("without any password configured") || message.contains("no password is set")) {
+                return PASSWORD_NOT_WANTED;
+            }
+            if (message.startsWith("NOPERM")) {
+                return NO_PERMISSION;
+            }
+            if (message.startsWith("DENIED")) {
+                return PROTECTED_MODE;
+            }
+            if (message.startsWith("LOADING")) {
+                return LOADING;
+            }
+            // with the space, for BUSYKEY and BUSYGROUP are about keys
+            if (message.startsWith("BUSY ")) {
+                return BUSY;
+            }
+            return message.contains("max number of clients") ? TOO_MANY_CLIENTS : OTHER;
+        }
+    }
+
+    /** A connection could not be made, for a reason that is known already. */
+    public static final class TroubleException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final TroubleKind kind;
+
+        /** @param detail what was said about it, without secrets */
+        public TroubleException(TroubleKind kind, String detail) {
+            super(detail);
+            this.kind = kind;
+        }
+
+        public TroubleKind kind() {
+            return kind;
+        }
+    }
+}

@@ -1,6 +1,7 @@
 package org.clusterarium.model.deployment;
 
 import java.util.Set;
+import org.clusterarium.model.deployment.CommandPolicy.ArgumentLimit;
 
 /** What a connection does with a command that a person typed. The console and {@code cluster call} have no other rule. */
 public enum Verdict {

@@ -2,7 +2,7 @@ package org.clusterarium.model.health;
 
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 
 /**
  * How a deployment is at the moment shown, and why.

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 
 /** A command of a replication stream, or for the target. Unlike {@link NodeCommand} it never copies its words, because there are millions. */
 public final class Command {

@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.IpText;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
@@ -91,6 +92,60 @@ public final class MemberViews {
             }
         }
         return views.stream().filter(ours::contains).toList();
+    }
+
+    /**
+     * Leaves out strangers: an address that a node announces in another network may belong to another server in ours. The members of our
+     * deployment are those that its seeds, or other members, know by their ids.
+     *
+     * @param seeds whose answers always count
+     * @param members known so far; grows
+     */
+    public static List<NodeObservation> withoutStrangers(
+            List<NodeObservation> answers, Set<NodeAddress> seeds, Set<NodeId> members) {
+        // a first look has no old answers, though a slow node may have made it long
+        List<NodeObservation> recent = members.isEmpty() ? answers : NodeObservation.recent(answers);
+        recent.stream()
+                .filter(answer -> seeds.contains(answer.address().withoutBus()))
+                .forEach(answer -> admit(answer, members));
+        Set<NodeAddress> news = recent.stream().map(NodeObservation::address).collect(Collectors.toSet());
+        List<NodeObservation> ours = new ArrayList<>();
+        for (NodeObservation answer : answers) {
+            boolean cluster = answer.shape().has(Capability.BUS);
+            if (!cluster || answer.id().filter(id -> !members.contains(id)).isEmpty()) {
+                if (news.contains(answer.address())) {
+                    admit(answer, members);
+                }
+                ours.add(answer);
+            }
+        }
+        return ours;
+    }
+
+    /**
+     * Leaves out nodes of a cluster without any link of knowledge to others: they were removed, though their process may live on. Where
+     * all are alone, no cluster has been made of them yet, and all count.
+     */
+    public static List<NodeObservation> withoutRemoved(List<NodeObservation> answers) {
+        if (answers.stream().allMatch(answer -> answer.view().nodes().size() > 1)) {
+            return answers;
+        }
+        Set<NodeId> known = new HashSet<>();
+        for (NodeObservation answer : answers) {
+            if (answer.view().nodes().size() > 1) {
+                answer.view().nodes().forEach(node -> known.add(node.id()));
+            }
+        }
+        return answers.stream()
+                .filter(answer -> known.isEmpty()
+                        || !answer.shape().has(Capability.BUS)
+                        || answer.view().nodes().size() > 1
+                        || answer.id().filter(known::contains).isPresent())
+                .toList();
+    }
+
+    private static void admit(NodeObservation answer, Set<NodeId> members) {
+        answer.view().nodes().forEach(node -> members.add(node.id()));
     }
 
     /**
@@ -169,6 +224,49 @@ public final class MemberViews {
                     .flatMap(other -> other.view().node(node).stream())
                     .toList();
             return listed.isEmpty() || listed.stream().anyMatch(ClusterNode::isReached);
+        }
+    }
+
+    /**
+     * Chooses whose view of the cluster to believe: one that sees a majority of the masters with slots (the other side of a partition
+     * cannot promote a replica), then the highest epochs (it knows the newest promotion), then the most nodes, then the
+     * fewest suspicions (after a partition, a node still suspects those that were never away). Ties go to the smallest address, so that
+     * equal views do not alternate.
+     */
+    static final class MajorityView {
+        private static final Comparator<NodeObservation> BY_KNOWLEDGE = Comparator.comparing(
+                        (NodeObservation observation) -> observation.view().hasMajority())
+                .thenComparingLong(observation -> observation.cluster().currentEpoch())
+                .thenComparingLong(MajorityView::newestConfigEpoch)
+                .thenComparingInt(MajorityView::slotsWithOwner)
+                .thenComparingInt(observation -> observation.view().nodes().size())
+                .thenComparing(MajorityView::suspected, Comparator.reverseOrder())
+                .thenComparing(observation -> observation.address().hostAndPort(), Comparator.reverseOrder());
+
+        private MajorityView() {}
+
+        static Optional<NodeObservation> among(List<NodeObservation> observations) {
+            return observations.stream().max(BY_KNOWLEDGE);
+        }
+
+        private static long suspected(NodeObservation observation) {
+            return observation.view().nodes().stream()
+                    .filter(node -> node.has(NodeFlag.PFAIL))
+                    .count();
+        }
+
+        /** In one view a slot has one owner at most. */
+        private static int slotsWithOwner(NodeObservation observation) {
+            return observation.view().nodes().stream()
+                    .mapToInt(node -> node.slots().size())
+                    .sum();
+        }
+
+        private static long newestConfigEpoch(NodeObservation observation) {
+            return observation.view().nodes().stream()
+                    .mapToLong(ClusterNode::configEpoch)
+                    .max()
+                    .orElse(0);
         }
     }
 }

@@ -10,6 +10,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 
 /**
@@ -68,6 +69,20 @@ public record NodeObservation(
         return answers.stream()
                 .filter(answer -> answer.viewMicros() >= newest - RECENT_MICROS)
                 .toList();
+    }
+
+    /** The answers as they are, or, where Sentinels watch several masters, as those of several groups. */
+    public static List<NodeObservation> inGroups(List<NodeObservation> answers, SentinelReports sentinels) {
+        return sentinels.masterNames().size() < 2
+                ? answers
+                : answers.stream().map(NodeObservation::inGroup).toList();
+    }
+
+    private static NodeObservation inGroup(NodeObservation answer) {
+        return answer.shape().has(Capability.BUS)
+                ? answer
+                : answer.withView(
+                        new ClusterTopology(Shape.GROUPS, answer.view().nodes()));
     }
 
     private static Optional<ClusterNode> selfIn(ClusterTopology view) {

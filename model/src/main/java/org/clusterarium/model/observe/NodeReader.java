@@ -10,15 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.OwnCommands;
 import org.clusterarium.model.parse.ClusterInfo;
-import org.clusterarium.model.parse.ClusterInfoParser;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.ClusterNodesParser.KnownNodeLines;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.parse.KnownNodeLines;
-import org.clusterarium.model.parse.MalformedReplyException;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -122,7 +120,7 @@ public final class NodeReader {
         if (unreachable || useless) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        InfoReply figures = InfoParser.parse(info.text().orElse(""));
+        InfoReply figures = InfoReply.of(info);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));
@@ -146,9 +144,8 @@ public final class NodeReader {
             Optional<NodeObservation> before) {
         NodeInfo info = NodeInfo.of(figures);
         long now = nowMicros.getAsLong();
-        ClusterInfo state = cluster instanceof NodeReply.Text text
-                ? ClusterInfoParser.parse(text.utf8())
-                : RestrictedView.stateOf(view);
+        ClusterInfo state =
+                cluster instanceof NodeReply.Text text ? ClusterInfo.parse(text.utf8()) : RestrictedView.stateOf(view);
         return new NodeObservation(
                 address,
                 now,

@@ -11,15 +11,14 @@ import java.util.function.LongSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.parse.MalformedReplyException;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Asks a Sentinel what it thinks of every master that it watches. */
 public final class SentinelReader {
@@ -63,7 +62,7 @@ public final class SentinelReader {
             closer.add(NodeCommand.of("SENTINEL", "SLAVES", name));
             closer.add(NodeCommand.of("SENTINEL", "SENTINELS", name));
         }
-        InfoReply server = InfoParser.parse(replies.get(2).text().orElse(""));
+        InfoReply server = InfoReply.of(replies.get(2));
         boolean inTilt = replies.get(3).text().orElse("").contains("sentinel_tilt:1");
         CompletionStage<List<NodeReply>> answers =
                 closer.isEmpty() ? CompletableFuture.completedFuture(List.of()) : gateway.sendAll(way, closer);

@@ -7,20 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.DownState;
 import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What Sentinels say of the servers that they watch, for when no server answers itself. */
+/** What Sentinels say of the servers that they watch, for servers that do not answer themselves. */
 public final class SentinelViews {
     private SentinelViews() {}
 
@@ -74,5 +76,35 @@ public final class SentinelViews {
                 true,
                 SlotSet.EMPTY,
                 List.of());
+    }
+
+    /**
+     * The snapshot with what the Sentinels say. A master that died and was replaced cannot tell so itself: the Sentinels know it as a replica by
+     * then.
+     */
+    public static DeploymentSnapshot withSentinels(DeploymentSnapshot snapshot, SentinelReports sentinels) {
+        if (sentinels.isEmpty()) {
+            return snapshot;
+        }
+        ClusterTopology topology = snapshot.topology();
+        List<ClusterNode> nodes = topology.nodes().stream()
+                .map(node -> isSilent(snapshot, node) ? asKnown(node, sentinels) : node)
+                .toList();
+        return (nodes.equals(topology.nodes()) ? snapshot : snapshot.with(topology.with(nodes))).with(sentinels);
+    }
+
+    private static boolean isSilent(DeploymentSnapshot snapshot, ClusterNode node) {
+        NodeStatus status = snapshot.nodes().get(node.id());
+        return node.isMaster() && (status == null || !status.reachable());
+    }
+
+    private static ClusterNode asKnown(ClusterNode node, SentinelReports sentinels) {
+        return sentinels
+                .nameOf(node.address())
+                .flatMap(sentinels::leading)
+                .map(leading -> leading.master().instance().address())
+                .filter(master -> !master.hostAndPort().equals(node.address().hostAndPort()))
+                .map(master -> node.asReplicaOf(AddressId.of(master)))
+                .orElse(node);
     }
 }

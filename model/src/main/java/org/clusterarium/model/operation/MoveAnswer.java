@@ -3,7 +3,7 @@ package org.clusterarium.model.operation;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 
 /** What became of an action of a legacy slot move. */
 public sealed interface MoveAnswer {

@@ -2,8 +2,8 @@ package org.clusterarium.model.operation;
 
 import java.util.Optional;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OpenSlot;
 
 /** How far a move of a slot has come, judged by what source and target say of themselves. */
 public enum SlotSituation {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -106,5 +108,34 @@ public record InfoReply(Map<String, String> fields) {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Reads the reply to INFO. A reply of another kind, such as an error, has no fields. */
+    public static InfoReply of(NodeReply reply) {
+        return parse(reply.text().orElse(""));
+    }
+
+    /** @throws MalformedReplyException if a line is neither empty, nor a heading, nor {@code name:value} */
+    public static InfoReply parse(String reply) {
+        return parse("INFO", reply);
+    }
+
+    static InfoReply parse(String what, String reply) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        int number = 0;
+        for (String raw : reply.split("\n", -1)) {
+            number++;
+            String line = raw.strip();
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            int colon = line.indexOf(':');
+            if (colon < 1) {
+                throw new MalformedReplyException(
+                        what, number, "expected name:value, found " + MalformedReplyException.quoted(line));
+            }
+            fields.put(line.substring(0, colon), line.substring(colon + 1));
+        }
+        return new InfoReply(fields);
     }
 }

@@ -57,9 +57,9 @@ public record NodeInfo(
         histories = Set.copyOf(histories);
     }
 
-    /** @throws MalformedReplyException as {@link InfoParser#parse(String)} does */
+    /** @throws MalformedReplyException as {@link InfoReply#parse(String)} does */
     public static NodeInfo parse(String reply) {
-        return of(InfoParser.parse(reply));
+        return of(InfoReply.parse(reply));
     }
 
     public static NodeInfo of(InfoReply info) {
@@ -168,6 +168,28 @@ public record NodeInfo(
 
         private static boolean is(InfoReply info, String field, String value) {
             return info.text(field).filter(value::equals).isPresent();
+        }
+    }
+
+    /**
+     * How a server fares with full synchronisations, by which a replica copies all data of its master.
+     *
+     * @param started by this master since its start ({@code sync_full})
+     * @param overflows connections that the server closed since then, because their output buffer was full
+     *     ({@code client_output_buffer_limit_disconnections}, since 7.0)
+     * @param receivedBytes of the copy that this replica is receiving or loading
+     * @param linkDownSeconds for how long this replica has had no link to its master; 0 while it has one, or never had
+     */
+    public record CopyFigures(long started, long overflows, long receivedBytes, long linkDownSeconds) {
+        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0);
+
+        static CopyFigures of(InfoReply info) {
+            return new CopyFigures(
+                    info.number("sync_full").orElse(0),
+                    info.number("client_output_buffer_limit_disconnections").orElse(0),
+                    info.number("master_sync_read_bytes").orElse(0)
+                            + info.number("loading_loaded_bytes").orElse(0),
+                    Math.max(0, info.number("master_link_down_since_seconds").orElse(0)));
         }
     }
 }

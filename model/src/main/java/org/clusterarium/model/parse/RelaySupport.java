@@ -40,7 +40,7 @@ public final class RelaySupport {
 
     /** Whether its version can take part at all. Java nodes could, but labs are there to show MIGRATE and ASK. */
     public static boolean withstands(NodeReply info) {
-        InfoReply server = InfoParser.parse(info.text().orElse(""));
+        InfoReply server = InfoReply.of(info);
         return server.text("clusterarium_version").isEmpty()
                 && ReportedVersion.of(server)
                         .filter(version -> !KnownDefect.SETSLOT_WAITS.affects(version))

@@ -67,4 +67,94 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         String name = product.name();
         return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + " " + major + "." + minor + "." + patch;
     }
+
+    /**
+     * Which versions of the RDB format a server writes and reads. These decide which server can replicate which, and which takes keys of which by
+     * MIGRATE and RESTORE: both are sent in this format, and a server refuses versions that it does not know.
+     *
+     * <p>Seen on redis 7.0.15, Redis 8.0.6 and 8.6.3, Valkey 8.1.1 and 9.1.2, each with each; the other numbers are those of {@code RDB_VERSION} in {@code rdb.h}.
+     *
+     * @param written of files and of DUMP payloads
+     * @param sent the oldest in which a master sends its data to a replica that does not know {@code written}
+     * @param read the newest in common numbering that it takes; versions from 80 on are Valkey's own, and Valkey alone knows them
+     */
+    public record RdbVersions(int written, int sent, int read) {
+        /** The newest version that both Redis and Valkey read. */
+        public static final int SHARED = 11;
+
+        private static final int FIRST_OF_VALKEY = 80;
+
+        /** Of a server; empty for versions that are newer than this table. Those are asked by trying. */
+        public static Optional<RdbVersions> of(ReportedVersion server) {
+            return switch (server.product()) {
+                case REDIS -> ofRedis(server).map(version -> new RdbVersions(version, version, version));
+                case VALKEY -> ofValkey(server);
+                case CLUSTERARIUM -> Optional.of(new RdbVersions(10, 10, 13));
+            };
+        }
+
+        private static Optional<Integer> ofRedis(ReportedVersion server) {
+            if (server.isAtLeast(8, 7)) {
+                return Optional.empty();
+            }
+            if (server.isAtLeast(8, 6)) {
+                return Optional.of(13);
+            }
+            if (server.isAtLeast(7, 4)) {
+                return Optional.of(12);
+            }
+            if (server.isAtLeast(7, 2)) {
+                return Optional.of(11);
+            }
+            if (server.isAtLeast(7, 0)) {
+                return Optional.of(10);
+            }
+            return server.isAtLeast(5, 0) ? Optional.of(9) : Optional.empty();
+        }
+
+        private static Optional<RdbVersions> ofValkey(ReportedVersion server) {
+            if (server.isAtLeast(10, 0)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    server.isAtLeast(9, 0) ? new RdbVersions(FIRST_OF_VALKEY, 11, 11) : new RdbVersions(11, 11, 11));
+        }
+
+        /** Whether MIGRATE from the source, or RESTORE of what it dumped, succeeds at this server. */
+        public boolean takesKeysOf(RdbVersions source) {
+            return reads(source.written);
+        }
+
+        /** Whether a full synchronisation from the master succeeds at this server. */
+        public boolean canFollow(RdbVersions master) {
+            return reads(master.written) || reads(master.sent);
+        }
+
+        /**
+         * Whether this server follows the master only while no key there needs the newer format. Such a key is a hash with fields that expire, for example. From
+         * then on its copy is incomplete, and it never gets a whole one again, although {@code master_link_status} stays {@code up}.
+         */
+        public boolean followsForATime(RdbVersions master) {
+            return canFollow(master) && !reads(master.written);
+        }
+
+        /**
+         * Whether a replica can copy all data of a master, now and later. Unknown versions are trusted.
+         *
+         * @param replica its product and number, such as {@code redis 7.0.15}
+         * @param master the same
+         */
+        public static boolean canCopy(String replica, String master) {
+            Optional<RdbVersions> read = ReportedVersion.named(replica).flatMap(RdbVersions::of);
+            Optional<RdbVersions> sent = ReportedVersion.named(master).flatMap(RdbVersions::of);
+            return read.isEmpty()
+                    || sent.isEmpty()
+                    || read.get().canFollow(sent.get()) && !read.get().followsForATime(sent.get());
+        }
+
+        /** Whether this server takes a value in that version of the format. */
+        public boolean reads(int version) {
+            return version <= read || version >= FIRST_OF_VALKEY && version <= written;
+        }
+    }
 }

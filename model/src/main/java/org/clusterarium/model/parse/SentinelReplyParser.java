@@ -9,7 +9,7 @@ import java.util.Set;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
-import org.clusterarium.model.topology.MonitorSettings;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaReport;
 

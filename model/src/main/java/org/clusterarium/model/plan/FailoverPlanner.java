@@ -8,9 +8,9 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.Voters;
 
 /** Promotes a replica: orderly if the master lives, with the votes of the others if it is dead. */
 public final class FailoverPlanner {

@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
-import org.clusterarium.model.topology.DownState;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Plans what is changed at the Sentinels themselves, at all of them alike. Failovers are planned by {@link FailoverPlanner}. */
 public final class SentinelPlanner {

@@ -1,5 +1,9 @@
 package org.clusterarium.model.topology;
 
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Where a node says it listens. The host is empty while a node does not know its own address, or if what it says is none.
  *
@@ -70,6 +74,112 @@ public record NodeAddress(String host, int port, int busPort) {
             return Character.isLetterOrDigit(character)
                     || type == Character.NON_SPACING_MARK
                     || type == Character.COMBINING_SPACING_MARK;
+        }
+    }
+
+    /** Literal IP addresses; never a name, so nothing is ever looked up. */
+    public static final class IpText {
+        private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+        private static final Pattern IPV4 = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
+        private static final Pattern GROUP = Pattern.compile("[0-9a-fA-F]{1,4}");
+        private static final int IPV6_GROUPS = 8;
+
+        private IpText() {}
+
+        /** The address in lower case, null if the text is not a literal address. */
+        public static @Nullable String normalised(String text) {
+            return IPV4.matcher(text).matches() || isIpv6(text) ? text.toLowerCase(Locale.ROOT) : null;
+        }
+
+        /** Whether the text is a literal address, and so what CLUSTER MEET takes. */
+        public static boolean isAddress(String text) {
+            return normalised(text) != null;
+        }
+
+        /** Eight groups, or fewer with one gap of zeros (RFC 4291, section 2.2). */
+        public static boolean isIpv6(String text) {
+            int gap = text.indexOf("::");
+            if (gap < 0) {
+                return groups(text) == IPV6_GROUPS;
+            }
+            int before = gap == 0 ? 0 : groups(text.substring(0, gap));
+            String rest = text.substring(gap + 2);
+            int after = rest.isEmpty() ? 0 : groups(rest);
+            return before >= 0 && after >= 0 && before + after < IPV6_GROUPS;
+        }
+
+        /** Number of 16-bit groups, an IPv4 address at the end counting two; negative if one is malformed. */
+        private static int groups(String text) {
+            String[] parts = text.split(":", -1);
+            int groups = 0;
+            for (int i = 0; i < parts.length; i++) {
+                if (GROUP.matcher(parts[i]).matches()) {
+                    groups++;
+                } else if (i == parts.length - 1 && IPV4.matcher(parts[i]).matches()) {
+                    groups += 2;
+                } else {
+                    return Integer.MIN_VALUE / 2;
+                }
+            }
+            return groups;
+        }
+    }
+
+    /**
+     * Addresses and names of hosts as nodes tell them of each other. In a cluster of Redis 8 and Valkey, Valkey nodes give as the address of a Redis 8 node
+     * 40 hexadecimal digits, sometimes with a few characters behind them: an extension of Redis 8's bus messages that they take for another one. It is a
+     * secret of that cluster. So it is hidden, and the address counts as unknown.
+     */
+    public static final class AnnouncedHost {
+        /** No longer than the field in which servers keep an address; longer names are those of containers. */
+        private static final Pattern SECRET = Pattern.compile("[0-9a-f]{40}.{0,6}", Pattern.DOTALL);
+
+        private static final Pattern BEFORE_A_PORT = Pattern.compile("\\b[0-9a-f]{40}[^\\s:@]{0,6}(?=:[0-9]+)");
+
+        /** What is behind the digits are bytes of something else, blanks and ends of lines among them. */
+        private static final Pattern IN_ITS_PLACE = Pattern.compile(
+                "(^[0-9a-f]{40} |(?:MOVED|ASK) [0-9]{1,5} )[0-9a-f]{40}.{0,6}?(?=:[0-9])",
+                Pattern.DOTALL | Pattern.MULTILINE);
+
+        private static final int DIGITS = 40;
+
+        private AnnouncedHost() {}
+
+        /** The address or name, empty if it is none. */
+        public static String of(String word) {
+            return isSecret(word) || !NodeAddress.isHost(word) ? "" : word;
+        }
+
+        /** Whether it must stay hidden. */
+        public static boolean isSecret(String word) {
+            return word.length() >= DIGITS && SECRET.matcher(word).matches();
+        }
+
+        /** What a server said, such as a redirect, with {@code ?} where an address is none, as servers write it themselves. */
+        public static String hiddenIn(String text) {
+            return BEFORE_A_PORT
+                    .matcher(IN_ITS_PLACE.matcher(text).replaceAll("$1?"))
+                    .replaceAll("?");
+        }
+
+        /** A reply to CLUSTER NODES with nothing where an address is none, so that each line is whole. */
+        public static String leftOutOf(String nodes) {
+            return hasLongAddress(nodes) ? IN_ITS_PLACE.matcher(nodes).replaceAll("$1") : nodes;
+        }
+
+        /** The pattern takes longer than all the rest of reading a reply. An address usually reaches its first colon much sooner than such a secret. */
+        private static boolean hasLongAddress(String nodes) {
+            for (int line = 0; line < nodes.length(); line++) {
+                int colon = nodes.indexOf(':', line);
+                if (colon < 0 || colon - line > 2 * DIGITS) {
+                    return colon >= 0;
+                }
+                line = nodes.indexOf('\n', line);
+                if (line < 0) {
+                    return false;
+                }
+            }
+            return false;
         }
     }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.model.topology;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 
 /**
  * Whether a Sentinel could promote a replica, and which one it would choose ({@code sentinel.c}, sentinelSelectSlave): of those that can be, the one with the
@@ -75,5 +76,23 @@ public enum ReplicaFitness {
                                 && heir.linkDownMillis() == 0
                                 && heirs.get(0).linkDownMillis() == 0)
                 .toList();
+    }
+
+    /** Why a Sentinel chose one replica and not another that could have taken over as well. */
+    public enum ReplicaComparison {
+        /** Its {@code replica-priority} is a larger number. */
+        PRIORITY,
+        /** It has less of its master's data. */
+        DATA,
+        /** It is as good, and its run id comes later in the alphabet. */
+        RUN_ID;
+
+        /** Of two replicas that are both fit. */
+        public static ReplicaComparison of(ReplicaReport chosen, ReplicaReport other) {
+            if (other.priority() > chosen.priority()) {
+                return PRIORITY;
+            }
+            return other.offset() < chosen.offset() ? DATA : RUN_ID;
+        }
     }
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An immutable set of hash slots. */
 public final class SlotSet {
+    private static final int MOST_CHARACTERS = 200_000;
+
     public static final SlotSet EMPTY = new SlotSet(new BitSet());
     public static final SlotSet ALL = of(new SlotRange(0, HashSlot.COUNT - 1));
 
@@ -142,5 +144,38 @@ public final class SlotSet {
     @Override
     public String toString() {
         return ranges().toString();
+    }
+
+    /**
+     * Slots as they are typed: numbers and ranges, separated by commas or blanks, such as {@code 5, 100-200}.
+     *
+     * @throws IllegalArgumentException whose message is the word that cannot be read
+     */
+    public static SlotSet parse(String text) {
+        List<SlotRange> ranges = new ArrayList<>();
+        String bounded = text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) : text;
+        for (String word : bounded.replace('–', '-').strip().split("[\\s,;，；]+")) {
+            if (!word.isEmpty()) {
+                ranges.add(range(word));
+            }
+        }
+        return ofRanges(ranges);
+    }
+
+    private static SlotRange range(String word) {
+        int dash = word.indexOf('-');
+        int first = slot(word, dash < 0 ? word : word.substring(0, dash));
+        int last = slot(word, dash < 0 ? word : word.substring(dash + 1));
+        if (first > last) {
+            throw new IllegalArgumentException(word);
+        }
+        return new SlotRange(first, last);
+    }
+
+    private static int slot(String word, String digits) {
+        if (!digits.matches("[0-9]{1,5}") || Integer.parseInt(digits) >= HashSlot.COUNT) {
+            throw new IllegalArgumentException(word);
+        }
+        return Integer.parseInt(digits);
     }
 }

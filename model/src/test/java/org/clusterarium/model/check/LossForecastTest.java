@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.topology.Voters;
 import org.junit.jupiter.api.Test;
 
 /** Masters 0, 1, 2 with replicas 3, 4, 5 of them, and with two replicas each also 6, 7, 8. */

@@ -13,7 +13,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.text.WireNames;

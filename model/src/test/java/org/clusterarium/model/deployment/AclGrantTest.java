@@ -9,20 +9,19 @@ import org.junit.jupiter.api.Test;
 class AclGrantTest {
     @Test
     void allKeysAreOpenedToTheCommandsThatNeedThemAlone() {
-        assertThat(AclGrant.line("ann", List.of("migrate", "cluster|setslot", "select"), true))
+        assertThat(AclRights.grant("ann", List.of("migrate", "cluster|setslot", "select"), true))
                 .isEqualTo("ACL SETUSER ann +cluster|setslot (~* +migrate +select)");
-        assertThat(AclGrant.line("ann", List.of("migrate", "cluster|setslot"), false))
+        assertThat(AclRights.grant("ann", List.of("migrate", "cluster|setslot"), false))
                 .isEqualTo("ACL SETUSER ann +cluster|setslot ~* +migrate");
-        assertThat(AclGrant.line("default", List.of("cluster|failover"), true))
+        assertThat(AclRights.grant("default", List.of("cluster|failover"), true))
                 .isEqualTo("ACL SETUSER default +cluster|failover");
     }
 
     @Test
     void rightsAreAskedForAsTheServerNamesThem() {
-        assertThat(RightTrial.question("ann", "cluster|setslot").words()).isEqualTo("ACL DRYRUN");
-        assertThat(RightTrial.harmless("cluster|setslot").orElseThrow().words()).isEqualTo("CLUSTER SETSLOT");
-        assertThat(RightTrial.harmless("shutdown")).isEmpty();
-        assertThatThrownBy(() -> RightTrial.question("ann", "brew|coffee"))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(AclRights.question("ann", "cluster|setslot").words()).isEqualTo("ACL DRYRUN");
+        assertThat(AclRights.harmless("cluster|setslot").orElseThrow().words()).isEqualTo("CLUSTER SETSLOT");
+        assertThat(AclRights.harmless("shutdown")).isEmpty();
+        assertThatThrownBy(() -> AclRights.question("ann", "brew|coffee")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.clusterarium.model.check.Health;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.junit.jupiter.api.Test;
 
 class AllowanceTest {

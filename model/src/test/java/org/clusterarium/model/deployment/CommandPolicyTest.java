@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.CommandPolicy.ArgumentLimit;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -175,7 +177,7 @@ class CommandPolicyTest {
     private static List<String> shown(String line, String... items) {
         List<NodeReply> reply =
                 Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList();
-        return MaskedReplies.of(List.of(new NodeReply.Sequence(reply)), List.of(command(line)))
+        return SecretParameters.masked(List.of(new NodeReply.Sequence(reply)), List.of(command(line)))
                 .getFirst()
                 .items()
                 .stream()
@@ -229,7 +231,7 @@ class CommandPolicyTest {
                 new NodeReply.Whole(3),
                 new NodeReply.Sequence(
                         Stream.of(words).<NodeReply>map(NodeReply.Text::of).toList())));
-        NodeReply shown = MaskedReplies.of(
+        NodeReply shown = SecretParameters.masked(
                         List.of(new NodeReply.Sequence(List.of(entry))),
                         List.of(NodeCommand.of("SLOWLOG", "GET", "10")))
                 .getFirst();

@@ -2,6 +2,7 @@ package org.clusterarium.model.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.junit.jupiter.api.Test;
 
 class TroubleKindTest {

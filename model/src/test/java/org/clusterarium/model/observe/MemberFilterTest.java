@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.clusterarium.model.parse.ClusterInfoParser;
+import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeAddress;
@@ -23,7 +23,7 @@ class MemberFilterTest {
         List<NodeObservation> answers = List.of(
                 answer(7000, 1_000_000, SEED, OTHER), answer(7001, 4_900_000, OTHER, SEED), answer(7002, 9, STRANGER));
         Set<NodeId> members = new HashSet<>();
-        assertThat(MemberFilter.withoutStrangers(answers, Set.of(address(7000)), members))
+        assertThat(MemberViews.withoutStrangers(answers, Set.of(address(7000)), members))
                 .containsExactly(answers.get(0), answers.get(1));
         assertThat(members).containsExactlyInAnyOrder(new NodeId(SEED), new NodeId(OTHER));
     }
@@ -42,7 +42,7 @@ class MemberFilterTest {
                 timeMicros,
                 ClusterNodesParser.parse(view.toString()),
                 NodeInfo.parse("role:master\r\n"),
-                ClusterInfoParser.parse("cluster_state:ok\r\n"),
+                ClusterInfo.parse("cluster_state:ok\r\n"),
                 0);
     }
 }

@@ -12,14 +12,14 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.observe.Surroundings.NodeProcess;
-import org.clusterarium.model.parse.ClusterInfoParser;
+import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OpenSlot;
 import org.junit.jupiter.api.Test;
 
 class SnapshotAssemblerTest {
@@ -271,7 +271,7 @@ class SnapshotAssemblerTest {
                                 ? "slave\r\nmaster_link_status:up\r\nslave_repl_offset:"
                                 : "master\r\nmaster_repl_offset:")
                         + offset + "\r\n"),
-                ClusterInfoParser.parse(
+                ClusterInfo.parse(
                         "cluster_state:" + (ok ? "ok" : "fail") + "\r\ncluster_current_epoch:" + epoch + "\r\n"),
                 5);
     }

@@ -11,6 +11,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 

@@ -8,10 +8,10 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
-import org.clusterarium.model.topology.OpenSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,11 +86,11 @@ class CapturedRepliesTest {
     void clusterInfoTellsStateSlotsAndMessages(String server) {
         Captured captured = Captured.of(server);
         captured.to("CLUSTER INFO")
-                .forEach((state, reply) -> ClusterInfoParser.parse(reply.text().orElseThrow()));
-        ClusterInfo fresh = ClusterInfoParser.parse(
-                captured.in("fresh", "CLUSTER INFO").text().orElseThrow());
-        ClusterInfo healthy = ClusterInfoParser.parse(
-                captured.in("healthy", "CLUSTER INFO").text().orElseThrow());
+                .forEach((state, reply) -> ClusterInfo.parse(reply.text().orElseThrow()));
+        ClusterInfo fresh =
+                ClusterInfo.parse(captured.in("fresh", "CLUSTER INFO").text().orElseThrow());
+        ClusterInfo healthy =
+                ClusterInfo.parse(captured.in("healthy", "CLUSTER INFO").text().orElseThrow());
         assertThat(fresh.ok()).isFalse();
         assertThat(healthy.ok()).isTrue();
         assertThat(healthy.slotsOk()).isEqualTo(16_384);

@@ -3,6 +3,7 @@ package org.clusterarium.model.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.clusterarium.model.parse.ClusterNodesParser.KnownNodeLines;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.util.List;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
@@ -83,10 +84,10 @@ class MalformedRepliesTest {
     @Test
     void clusterInfoWithoutStateIsRefused() {
         assertThatExceptionOfType(MalformedReplyException.class)
-                .isThrownBy(() -> ClusterInfoParser.parse("cluster_size:3\r\n"))
+                .isThrownBy(() -> ClusterInfo.parse("cluster_size:3\r\n"))
                 .withMessageContaining("cluster_state");
         assertThatExceptionOfType(MalformedReplyException.class)
-                .isThrownBy(() -> ClusterInfoParser.parse("cluster_state:ok\r\nnonsense\r\n"))
+                .isThrownBy(() -> ClusterInfo.parse("cluster_state:ok\r\nnonsense\r\n"))
                 .withMessage("CLUSTER INFO, line 2: expected name:value, found 'nonsense'");
     }
 

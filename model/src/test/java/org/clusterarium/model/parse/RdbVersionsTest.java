@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.junit.jupiter.api.Test;
 
 /** Who follows whom, and who takes whose keys, as it was seen on these servers. */
@@ -18,7 +19,7 @@ class RdbVersionsTest {
             "V9", of(OF_VALKEY + "9.1.2\r\n")));
 
     private static RdbVersions of(String info) {
-        return ReportedVersion.of(InfoParser.parse(info))
+        return ReportedVersion.of(InfoReply.parse(info))
                 .flatMap(RdbVersions::of)
                 .orElseThrow();
     }
@@ -51,11 +52,10 @@ class RdbVersionsTest {
 
     @Test
     void whatIsNewerThanTheTableIsUnknownAndOurOwnNodeReadsMoreThanTheRedisThatItResembles() {
-        assertThat(ReportedVersion.of(InfoParser.parse("redis_version:9.2.0\r\n"))
+        assertThat(ReportedVersion.of(InfoReply.parse("redis_version:9.2.0\r\n"))
                         .flatMap(RdbVersions::of))
                 .isEmpty();
-        assertThat(ReportedVersion.of(InfoParser.parse(OF_VALKEY + "10.0.0\r\n"))
-                        .flatMap(RdbVersions::of))
+        assertThat(ReportedVersion.of(InfoReply.parse(OF_VALKEY + "10.0.0\r\n")).flatMap(RdbVersions::of))
                 .isEmpty();
         RdbVersions ours = of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n");
         assertThat(ours.takesKeysOf(SERVERS.get("R8"))).isTrue();
@@ -64,12 +64,12 @@ class RdbVersionsTest {
 
     @Test
     void versionsAreReadWithWhateverFollowsThem() {
-        assertThat(ReportedVersion.of(InfoParser.parse(OF_VALKEY + "9.0.0-rc1\r\n")))
+        assertThat(ReportedVersion.of(InfoReply.parse(OF_VALKEY + "9.0.0-rc1\r\n")))
                 .hasToString("Optional[Valkey 9.0.0]");
-        assertThat(ReportedVersion.of(InfoParser.parse("redis_version:255.255.255\r\n")))
+        assertThat(ReportedVersion.of(InfoReply.parse("redis_version:255.255.255\r\n")))
                 .hasToString("Optional[Redis 255.255.255]");
-        assertThat(ReportedVersion.of(InfoParser.parse("redis_version:unstable\r\n")))
+        assertThat(ReportedVersion.of(InfoReply.parse("redis_version:unstable\r\n")))
                 .isEmpty();
-        assertThat(ReportedVersion.of(InfoParser.parse("role:master\r\n"))).isEmpty();
+        assertThat(ReportedVersion.of(InfoReply.parse("role:master\r\n"))).isEmpty();
     }
 }

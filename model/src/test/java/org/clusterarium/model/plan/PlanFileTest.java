@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.clusterarium.model.EachKind;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.RightTrial;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
@@ -61,8 +61,8 @@ class PlanFileTest {
         for (PlanStep step : everyStep().steps()) {
             for (StepRule.Rights rights : step.rule().rights()) {
                 for (String right : rights.commands()) {
-                    assertThatCode(() -> RightTrial.question("default", right))
-                            .describedAs("RightTrial knows how to ask for " + right)
+                    assertThatCode(() -> AclRights.question("default", right))
+                            .describedAs("AclRights knows how to ask for " + right)
                             .doesNotThrowAnyException();
                     String[] words = right.split("\\|");
                     NodeCommand command = NodeCommand.of(words[0], Arrays.copyOfRange(words, 1, words.length));

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
@@ -32,7 +32,7 @@ class RestorePlannerTest {
 
     private static ClusterPicture cluster(String info) {
         Map<NodeId, NodeFacts> facts = new TreeMap<>();
-        NodeFacts told = NodeFacts.of(NodeInfo.of(InfoParser.parse(info)), false);
+        NodeFacts told = NodeFacts.of(NodeInfo.of(InfoReply.parse(info)), false);
         for (int i = 0; i < 3; i++) {
             facts.put(id(i), told);
         }

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -225,7 +224,7 @@ class PlanPreviewTest {
     }
 
     private static NodeFacts running(String version) {
-        InfoReply info = InfoParser.parse("role:master\r\n" + version.replace(" ", "_version:") + "\r\n");
+        InfoReply info = InfoReply.parse("role:master\r\n" + version.replace(" ", "_version:") + "\r\n");
         return NodeFacts.of(NodeInfo.of(info), false);
     }
 

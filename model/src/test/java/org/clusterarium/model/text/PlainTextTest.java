@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -56,7 +56,7 @@ class PlainTextTest {
             assertThat(new NodeReply.Failure("ERR " + name).message()).doesNotContain(harmful);
             assertThat(new NodeReply.Unreachable(name, TroubleKind.TLS_FAILED).reason())
                     .doesNotContain(harmful);
-            assertThat(InfoParser.parse(NodeReply.Text.of("redis_version:" + name + "\r\n")
+            assertThat(InfoReply.parse(NodeReply.Text.of("redis_version:" + name + "\r\n")
                                     .utf8())
                             .toString())
                     .doesNotContain(harmful);

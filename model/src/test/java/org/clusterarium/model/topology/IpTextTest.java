@@ -2,6 +2,7 @@ package org.clusterarium.model.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /**
  * Sentinels 1 … n on hosts of their own, which watch {@code mymaster} on host 1 with replicas on hosts 2 and 3. Each test changes what it is about; of the

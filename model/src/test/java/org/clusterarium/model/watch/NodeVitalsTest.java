@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.OptionalLong;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.junit.jupiter.api.Test;
 
 class NodeVitalsTest {
     private static NodeVitals vitals(String info) {
-        return NodeVitals.of(InfoParser.parse(info.replace("\n", "\r\n")), OptionalLong.of(3));
+        return NodeVitals.of(InfoReply.parse(info.replace("\n", "\r\n")), OptionalLong.of(3));
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
-import org.clusterarium.model.topology.MonitorSettings;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Masters with replicas and the Sentinels that watch them: the configuration file with which each of them starts first. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.LabStartException;
@@ -78,7 +77,7 @@ public final class LabTest implements AutoCloseable {
     /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */
     public String serverName() {
         InfoReply info =
-                InfoParser.parse(bed.servers().getFirst().ask("INFO", "server").text());
+                InfoReply.parse(bed.servers().getFirst().ask("INFO", "server").text());
         return options.server().isEmpty()
                 ? "Java nodes"
                 : info.text("valkey_version")

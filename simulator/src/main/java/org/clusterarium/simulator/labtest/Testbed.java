@@ -11,7 +11,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.simulator.lab.LabAddresses;
@@ -154,13 +153,13 @@ final class Testbed implements AutoCloseable {
 
     /** What {@code INFO replication} says; no fields if the server does not answer. */
     InfoReply replication(Server server) {
-        InfoReply info = InfoParser.parse(server.ask("INFO", "replication").text());
+        InfoReply info = InfoReply.parse(server.ask("INFO", "replication").text());
         learn(server, info);
         return info;
     }
 
     private Optional<Lineage.Position> position(Server server) {
-        return learn(server, InfoParser.parse(server.ask("INFO", "replication").text()));
+        return learn(server, InfoReply.parse(server.ask("INFO", "replication").text()));
     }
 
     private Optional<Lineage.Position> learn(Server server, InfoReply info) {

@@ -14,15 +14,15 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.DownState;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Makes a {@link ReplicationTwin} of what servers and Sentinels say. */
 final class ReplicationCopier {

@@ -15,19 +15,19 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.observe.ChangeDetector;
-import org.clusterarium.model.observe.MemberFilter;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.SentinelReader;
+import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.engine.SimulatedNode;
@@ -135,8 +135,8 @@ final class VirtualWatch {
         long now = simulation.nowMicros();
         SentinelReports told = sentinels.reports();
         List<NodeObservation> answers =
-                MonitoredGroups.of(replication.look(MemberFilter.withoutRemoved(observations())), told);
-        DeploymentSnapshot next = MonitoredGroups.withSentinels(
+                NodeObservation.inGroups(replication.look(MemberViews.withoutRemoved(observations())), told);
+        DeploymentSnapshot next = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();

@@ -2,7 +2,7 @@ package org.clusterarium.simulator.survival;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.simulator.survival.Lineage.Position;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ class LineageTest {
     private void observe(String server, String role, String id, String parent, long shared) {
         lineage.observe(
                 server,
-                InfoParser.parse("role:%s\r\nmaster_replid:%s\r\nmaster_replid2:%s\r\nsecond_repl_offset:%d\r\n"
+                InfoReply.parse("role:%s\r\nmaster_replid:%s\r\nmaster_replid2:%s\r\nsecond_repl_offset:%d\r\n"
                         .formatted(role, id, parent, shared)));
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.HotKeys;

@@ -18,7 +18,7 @@ import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.window.OwnLabs;
-import org.clusterarium.model.deployment.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;

@@ -10,7 +10,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.OpenSlot;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
 import org.clusterarium.views.inspector.InspectorViewModel.Section;
 import org.clusterarium.views.moment.MomentViewModel;

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.views.words.Messages;
 

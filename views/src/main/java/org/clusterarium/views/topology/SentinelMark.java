@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** What is written of the Sentinel on a host; its texts are {@code sentinel.<name>}. */
 enum SentinelMark {

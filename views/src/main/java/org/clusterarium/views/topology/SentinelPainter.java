@@ -4,7 +4,7 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.AddressId;
-import org.clusterarium.model.topology.SentinelReport;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
 import org.clusterarium.views.theme.Token;

@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.words.NodeNames;
 
 /** Lays servers out by shard, or by master: a pure function. Each shard is a column, and Sentinels have the last one. Many shards go on in the next row. Sizes are pixels at 100 % zoom. */

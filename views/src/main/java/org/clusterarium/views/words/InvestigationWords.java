@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.CommandStatistics;
 import org.clusterarium.model.investigate.ConfigurationComparison;
@@ -211,7 +211,8 @@ public final class InvestigationWords {
             if (refusal.rights().isEmpty()) {
                 missing.add(texts.get("missing.reason", node.hostAndPort(), refusal.reason()));
             } else {
-                lacking.computeIfAbsent(AclGrant.line(refusal.user(), refusal.rights(), true), first -> new TreeSet<>())
+                lacking.computeIfAbsent(
+                                AclRights.grant(refusal.user(), refusal.rights(), true), first -> new TreeSet<>())
                         .add(node.hostAndPort());
             }
         });

@@ -2,7 +2,7 @@ package org.clusterarium.views.words;
 
 import java.util.Locale;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 
 /** Why a node gives no usable answer, and what to do about it, in words. */
 public final class TroubleWords {

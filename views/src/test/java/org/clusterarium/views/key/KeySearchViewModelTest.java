@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
-import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.key.KeySearchViewModel.State;
 import org.clusterarium.views.moment.MomentViewModel;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.clusterarium.model.deployment.CommandLog;
-import org.clusterarium.model.deployment.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;

@@ -7,8 +7,8 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6382;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;

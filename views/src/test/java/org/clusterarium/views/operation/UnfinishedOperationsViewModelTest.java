@@ -3,8 +3,8 @@ package org.clusterarium.views.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;

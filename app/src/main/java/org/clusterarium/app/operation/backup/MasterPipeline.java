@@ -8,9 +8,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import org.clusterarium.app.servers.KeyWriter;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.app.servers.DataSource.KeyWriter;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.clusterarium.app.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;

@@ -3,7 +3,7 @@ package org.clusterarium.app.operation.backup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.topology.HashSlot;
 
 /**

@@ -15,7 +15,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -66,7 +66,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             ClusterNode master = masters.get(i);
             String runId = told.get(i)
                     .text()
-                    .flatMap(info -> InfoParser.parse(info).text("run_id"))
+                    .flatMap(info -> InfoReply.parse(info).text("run_id"))
                     .orElse("");
             if (!runId.isEmpty()) {
                 Owner owner = new Owner(master.id(), master.address(), runId);
@@ -96,7 +96,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             }
             String keyspace = reply.text().orElseThrow();
             long keys = 0;
-            for (long some : InfoParser.parse(keyspace).keysByDatabase().values()) {
+            for (long some : InfoReply.parse(keyspace).keysByDatabase().values()) {
                 keys += some;
             }
             if (keys > 0) {

@@ -16,7 +16,7 @@ import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -284,7 +284,7 @@ public final class AtomicSlotMigrationStep extends NodeStep {
                 List.of(new Question(target, NodeCommand.of("INFO", "keyspace"))),
                 replies -> then.accept(replies.get(0)
                         .text()
-                        .map(text -> InfoParser.parse(text).keysByDatabase().values().stream()
+                        .map(text -> InfoReply.parse(text).keysByDatabase().values().stream()
                                 .mapToLong(Long::longValue)
                                 .sum())
                         .orElse(0L)));

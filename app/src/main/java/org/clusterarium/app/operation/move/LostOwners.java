@@ -5,8 +5,8 @@ import java.util.List;
 import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.OpenSlot;
 import org.clusterarium.model.topology.SlotSet;
 
 /**

@@ -33,7 +33,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OwnerEpochs;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.MalformedReplyException;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;

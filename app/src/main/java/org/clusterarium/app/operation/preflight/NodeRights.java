@@ -10,11 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.clusterarium.app.servers.DatabaseCommands;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.RightTrial;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -83,7 +82,7 @@ final class NodeRights {
     private Answer answer() {
         if (lacking.contains(SELECT)) {
             // a user who may not choose a database has none of its rights there either
-            need.rights().stream().filter(AclGrant::isOnData).forEach(lacking::add);
+            need.rights().stream().filter(AclRights::isOnData).forEach(lacking::add);
         }
         return new Answer(user, lacking, unknown, hasSelectors);
     }
@@ -95,7 +94,7 @@ final class NodeRights {
             return all;
         }
         List<String> onData = need.rights().stream()
-                .filter(right -> AclGrant.isOnData(right) && !lacking.contains(right))
+                .filter(right -> AclRights.isOnData(right) && !lacking.contains(right))
                 .toList();
         for (int database : need.databases()) {
             if (database > 0) {
@@ -109,7 +108,7 @@ final class NodeRights {
         List<String> asked = new ArrayList<>();
         rights.forEach(asked::add);
         List<NodeCommand> questions =
-                asked.stream().map(right -> RightTrial.question(user, right)).toList();
+                asked.stream().map(right -> AclRights.question(user, right)).toList();
         return DatabaseCommands.send(gateway, node, database, questions).thenCompose(replies -> {
             List<String> unanswered = new ArrayList<>();
             for (int i = 0; i < asked.size(); i++) {
@@ -122,7 +121,7 @@ final class NodeRights {
     }
 
     private CompletionStage<?> askByScript(int database, List<String> rights) {
-        List<NodeCommand> scripts = rights.stream().map(RightTrial::script).toList();
+        List<NodeCommand> scripts = rights.stream().map(AclRights::script).toList();
         return DatabaseCommands.send(gateway, node, database, scripts).thenAccept(replies -> {
             for (int i = 0; i < rights.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Whole may) {
@@ -162,7 +161,7 @@ final class NodeRights {
         List<String> tried = new ArrayList<>();
         List<NodeCommand> commands = new ArrayList<>();
         for (String right : untold) {
-            Optional<NodeCommand> harmless = RightTrial.harmless(right);
+            Optional<NodeCommand> harmless = AclRights.harmless(right);
             harmless.ifPresent(command -> {
                 tried.add(right);
                 commands.add(command);

@@ -10,7 +10,7 @@ import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -74,6 +74,6 @@ public final class RelayRights {
                 .map(end -> NodeRights.ask(context.gateway(), end, login, need).toCompletableFuture())
                 .map(CompletableFuture::join)
                 .forEach(answer -> lacking.addAll(answer.lacking()));
-        return lacking.isEmpty() ? Optional.empty() : Optional.of(AclGrant.line(login, lacking, true));
+        return lacking.isEmpty() ? Optional.empty() : Optional.of(AclRights.grant(login, lacking, true));
     }
 }

@@ -12,13 +12,13 @@ import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MoveOptions;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -121,7 +121,7 @@ public final class Rights {
         }
 
         RefusedException refusal(String user) {
-            String line = AclGrant.line(user, rights, selectors);
+            String line = AclRights.grant(user, rights, selectors);
             return new RefusedException(PlanObstacle.NO_RIGHTS, line, String.join(", ", nodes));
         }
     }
@@ -133,7 +133,7 @@ public final class Rights {
                 .toCompletableFuture()
                 .join()
                 .text()
-                .flatMap(info -> InfoParser.parse(info).text("cluster_enabled"))
+                .flatMap(info -> InfoReply.parse(info).text("cluster_enabled"))
                 .filter("1"::equals)
                 .isPresent();
     }

@@ -17,7 +17,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
-import org.clusterarium.model.parse.ClusterInfoParser;
+import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -170,7 +170,7 @@ final class AgreementStep extends NodeStep {
         for (int i = 0; i < states.size(); i++) {
             if (states.get(i)
                     .text()
-                    .filter(text -> !ClusterInfoParser.parse(text).ok())
+                    .filter(text -> !ClusterInfo.parse(text).ok())
                     .isPresent()) {
                 return Optional.of(Reason.of(PlanObstacle.SERVES_NOT_YET, nodes.get(i)));
             }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -51,7 +51,7 @@ final class AwaitClientsStep extends NodeStep {
     }
 
     private static long moved(String info) {
-        String count = InfoParser.parse(info).text(MOVED).orElse("");
+        String count = InfoReply.parse(info).text(MOVED).orElse("");
         String digits = count.substring(count.indexOf('=') + 1);
         return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) : 0;
     }

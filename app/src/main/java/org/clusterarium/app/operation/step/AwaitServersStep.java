@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -35,7 +35,7 @@ final class AwaitServersStep extends NodeStep {
     /** Empty if the server answers and has loaded its data. */
     static Optional<Reason> missing(NodeId node, NodeReply info) {
         boolean isLoading = info.text()
-                .flatMap(text -> InfoParser.parse(text).text("loading"))
+                .flatMap(text -> InfoReply.parse(text).text("loading"))
                 .filter("1"::equals)
                 .isPresent();
         return info.text().isPresent() && !isLoading

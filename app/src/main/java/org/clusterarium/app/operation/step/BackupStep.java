@@ -6,7 +6,7 @@ import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.backup.BackupFiles;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.deployment.CommandRefusedException;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.text.KeyName;
@@ -54,7 +54,7 @@ final class DropCopiesStep extends FileStep {
             }
             databases.clear();
             databases.addAll(
-                    InfoParser.parse(reply.text().get()).keysByDatabase().keySet());
+                    InfoReply.parse(reply.text().get()).keysByDatabase().keySet());
             if (step.all() || databases.isEmpty()) {
                 empty();
             } else {

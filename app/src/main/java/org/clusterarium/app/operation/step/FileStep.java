@@ -5,7 +5,6 @@ import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -88,6 +87,6 @@ abstract class FileStep extends NodeStep {
     }
 
     private static InfoReply info(NodeReply reply) {
-        return InfoParser.parse(reply.text().orElse(""));
+        return InfoReply.of(reply);
     }
 }

@@ -16,7 +16,7 @@ import org.clusterarium.model.operation.BatchLimits;
 import org.clusterarium.model.operation.BatchSize;
 import org.clusterarium.model.operation.MoveAnswer;
 import org.clusterarium.model.operation.MoveCommands;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -87,7 +87,7 @@ final class ImportStep extends NodeStep {
 
     private static boolean hasNoKeys(NodeReply keyspace) {
         return keyspace.text()
-                .filter(text -> InfoParser.parse(text).keysByDatabase().isEmpty())
+                .filter(text -> InfoReply.parse(text).keysByDatabase().isEmpty())
                 .isPresent();
     }
 

@@ -9,7 +9,7 @@ import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
-import org.clusterarium.model.parse.ClusterInfoParser;
+import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -53,7 +53,7 @@ final class MeetStep extends FileStep {
     /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
     private void noteFresh(NodeReply state) {
         if (state.text()
-                .filter(text -> ClusterInfoParser.parse(text).currentEpoch() == 0)
+                .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
                 .isPresent()) {
             fresh.add(step.node());
         }

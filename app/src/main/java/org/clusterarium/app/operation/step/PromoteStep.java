@@ -9,7 +9,6 @@ import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
@@ -55,7 +54,7 @@ final class PromoteStep extends NodeStep {
         }
 
         private InfoReply all() {
-            return InfoParser.parse(reply.text().orElse(""));
+            return InfoReply.of(reply);
         }
 
         /** Of the process, under any address. */

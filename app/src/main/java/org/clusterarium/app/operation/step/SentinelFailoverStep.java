@@ -11,7 +11,7 @@ import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
@@ -117,7 +117,7 @@ final class SentinelFailoverStep extends NodeStep {
 
     private boolean blocksTooLong(NodeReply ofMaster) {
         boolean isBlocked = ofMaster.text()
-                .map(InfoParser::parse)
+                .map(InfoReply::parse)
                 .filter(info -> isHolding
                         || !info.text("master_failover_state").orElse(IDLE).equals(IDLE))
                 .isPresent();

@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.topology.DownState;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 
 /** {@link SentinelStep.Reset}. */

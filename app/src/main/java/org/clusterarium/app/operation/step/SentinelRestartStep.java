@@ -8,7 +8,7 @@ import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -46,7 +46,7 @@ final class SentinelRestartStep extends NodeStep {
     }
 
     private static String runId(String info) {
-        return InfoParser.parse(info).text("run_id").orElse("");
+        return InfoReply.parse(info).text("run_id").orElse("");
     }
 
     private void look() {

@@ -11,7 +11,6 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeId;
@@ -30,7 +29,7 @@ final class ServerNotes {
     /** Empty if the server does not answer. A user without the right to CONFIG GET learns the rest. */
     static Optional<Noted> read(NodeId node, boolean returned, List<NodeReply> replies) {
         return replies.get(0).text().map(text -> {
-            InfoReply info = InfoParser.parse(text);
+            InfoReply info = InfoReply.parse(text);
             NodeInfo told = NodeInfo.of(info);
             return new Noted(
                     node,
@@ -44,7 +43,7 @@ final class ServerNotes {
 
     /** Whether the server has no key, or tells that it loaded none at its start, as since redis 7.0. */
     static boolean startedEmpty(List<NodeReply> replies) {
-        InfoReply info = InfoParser.parse(replies.get(0).text().orElse(""));
+        InfoReply info = InfoReply.of(replies.get(0));
         // what an append-only file brings back is not counted as loaded
         return NodeInfo.of(info).keys() == 0
                 || info.number("aof_enabled").orElse(1) == 0
@@ -53,10 +52,7 @@ final class ServerNotes {
 
     /** Whether the server is still reading its keys. */
     static boolean isLoading(List<NodeReply> replies) {
-        return InfoParser.parse(replies.get(0).text().orElse(""))
-                        .number("loading")
-                        .orElse(0)
-                != 0;
+        return InfoReply.of(replies.get(0)).number("loading").orElse(0) != 0;
     }
 
     private static Map<String, String> settings(List<NodeReply> replies) {

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.GatewayLimits;
 import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.RecentCommands;
-import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
@@ -27,8 +27,8 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
-import org.clusterarium.model.observe.MemberFilter;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
@@ -89,8 +89,8 @@ public final class LabSession implements AutoCloseable {
                         PollRhythm.LAB,
                         (id, announced) -> announced,
                         reachable -> reachable,
-                        answers ->
-                                MonitoredGroups.of(replication.look(MemberFilter.withoutRemoved(answers)), watched())),
+                        answers -> NodeObservation.inGroups(
+                                replication.look(MemberViews.withoutRemoved(answers)), watched())),
                 lab::nowMicros,
                 this::surroundings);
         cluster.watchedBy(this::watched);

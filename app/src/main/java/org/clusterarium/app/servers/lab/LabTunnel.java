@@ -3,10 +3,10 @@ package org.clusterarium.app.servers.lab;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.servers.TroubleException;
-import org.clusterarium.app.servers.Tunnel;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Connects to the servers of a lab. While the border of the lab is closed, it refuses all other servers. */

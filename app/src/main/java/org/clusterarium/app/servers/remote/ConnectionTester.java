@@ -8,30 +8,29 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.ExchangeListener;
-import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.ExchangeListener.Listeners;
 import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ProtocolProbe;
-import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
-import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.survey.AddressGuess;
-import org.clusterarium.app.servers.survey.Listeners;
 import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.app.servers.survey.WallClock;
+import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.NodeRoute;
 import org.clusterarium.model.deployment.Permission;
-import org.clusterarium.model.deployment.SeedAnswer;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.Capability;
@@ -107,7 +106,7 @@ public final class ConnectionTester {
         List<NodeAddress> watched = reachable(watching);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
-                : MonitoredGroups.of(new Survey(gateway.watcher(), settings.addressMap()).of(watched), watching);
+                : NodeObservation.inGroups(new Survey(gateway.watcher(), settings.addressMap()).of(watched), watching);
         List<SeedAnswer> seeds = settings.seeds().stream()
                 .map(seed -> ofSentinel(seed, watching, answers).orElseGet(() -> seed(seed, answers)))
                 .toList();

@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.AuditLog;
-import org.clusterarium.app.servers.GatewayLimits;
+import org.clusterarium.app.servers.ExchangeListener.Listeners;
 import org.clusterarium.app.servers.GatewayOptions;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.RecentCommands;
-import org.clusterarium.app.servers.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
-import org.clusterarium.app.servers.Tunnel;
-import org.clusterarium.app.servers.survey.Listeners;
 import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.servers.watch.SessionWork;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.TlsSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.text.ShellText;
 
 /** Makes sessions from settings. */

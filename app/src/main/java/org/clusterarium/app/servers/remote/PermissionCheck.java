@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.servers.survey.SlotMoveCommands;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Permission.Purpose;
-import org.clusterarium.model.deployment.RightTrial;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks a server what of all that the application can do this user may not do: ACL DRYRUN (redis 7.0 and newer; {@code acl.c}, aclCommand). */
@@ -88,9 +88,8 @@ final class PermissionCheck {
         }
         List<Permission> all = new ArrayList<>();
         asked.forEach((purpose, rights) -> rights.forEach(right -> all.add(new Permission(right, purpose))));
-        List<NodeCommand> questions = all.stream()
-                .map(one -> RightTrial.question(user, one.command()))
-                .toList();
+        List<NodeCommand> questions =
+                all.stream().map(one -> AclRights.question(user, one.command())).toList();
         return gateway.sendAll(node, questions).thenApply(answers -> {
             if (!answers.stream().allMatch(NodeReply.Text.class::isInstance)) {
                 return Optional.empty();

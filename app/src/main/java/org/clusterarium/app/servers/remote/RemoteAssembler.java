@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.observe.MemberFilter;
+import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
@@ -60,7 +60,7 @@ final class RemoteAssembler {
             return answers;
         }
         List<NodeObservation> seen =
-                replication.look(MemberFilter.withoutRemoved(MemberFilter.withoutStrangers(answers, seeds, members)));
+                replication.look(MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members)));
         found(seen);
         return seen;
     }

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
-import org.clusterarium.app.servers.Tunnel;
 import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
@@ -33,9 +33,9 @@ import org.clusterarium.app.storage.EventLog;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
-import org.clusterarium.model.deployment.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Permission;
@@ -46,7 +46,7 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.GossipRecorder;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -133,7 +133,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         PollRhythm.REMOTE,
                         (id, announced) -> lens.known().reachable(id, announced),
                         reachable -> settings.addressMap().announced(reachable),
-                        answers -> witness.note(MonitoredGroups.of(lens.look(answers), watch.latest()))),
+                        answers -> witness.note(NodeObservation.inGroups(lens.look(answers), watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
         cluster.watchedBy(watch::latest);

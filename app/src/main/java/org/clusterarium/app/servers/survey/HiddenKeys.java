@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -80,6 +79,6 @@ public final class HiddenKeys {
     }
 
     private static InfoReply told(ClusterGateway gateway, NodeAddress address, NodeCommand question) {
-        return InfoParser.parse(gateway.ask(address, question).text().orElse(""));
+        return InfoReply.of(gateway.ask(address, question));
     }
 }

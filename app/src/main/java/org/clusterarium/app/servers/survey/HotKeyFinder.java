@@ -27,7 +27,7 @@ import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
 import org.clusterarium.model.investigate.KeyPlaces;
 import org.clusterarium.model.investigate.RequestSample;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -57,7 +57,7 @@ final class HotKeyFinder {
             return HotKeys.Way.HOTKEYS;
         }
         boolean isFrequencyKnown = answers.stream()
-                .allMatch(replies -> InfoParser.parse(replies.getLast().text().orElse(""))
+                .allMatch(replies -> InfoReply.of(replies.getLast())
                         .text("maxmemory_policy")
                         .filter(policy -> policy.contains("lfu"))
                         .isPresent());

@@ -9,12 +9,11 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.parse.MalformedReplyException;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -104,7 +103,7 @@ public final class JoinCandidates {
         if (told instanceof NodeReply.Unreachable lost) {
             throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
         }
-        InfoReply info = InfoParser.parse(told.text().orElseThrow(() -> tellsNothing(where, told)));
+        InfoReply info = InfoReply.parse(told.text().orElseThrow(() -> tellsNothing(where, told)));
         NodeInfo figures = NodeInfo.of(info);
         if (info.number("cluster_enabled").orElse(0) != 0) {
             throw new RefusedException(PlanObstacle.IS_CLUSTER_NODE, where);

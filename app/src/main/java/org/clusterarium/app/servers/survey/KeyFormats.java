@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
-import org.clusterarium.model.parse.RdbVersions;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
@@ -40,7 +40,7 @@ public final class KeyFormats {
     private static CompletableFuture<Optional<ReportedVersion>> version(ClusterGateway gateway, NodeAddress node) {
         return gateway.send(node, NodeCommand.of("INFO", "server"))
                 .exceptionally(silent -> new NodeReply.Nothing())
-                .thenApply(reply -> reply.text().flatMap(text -> ReportedVersion.of(InfoParser.parse(text))))
+                .thenApply(reply -> reply.text().flatMap(text -> ReportedVersion.of(InfoReply.parse(text))))
                 .toCompletableFuture();
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -33,7 +32,7 @@ import org.clusterarium.model.investigate.LatencyComparison;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks over a gateway. */
@@ -127,9 +126,8 @@ public final class NodeInvestigator implements Investigator {
     private Map<NodeAddress, Long> crowds() {
         Map<NodeAddress, Long> crowds = new LinkedHashMap<>();
         ask(nodes, List.of(CLIENTS)).forEach((node, replies) -> {
-            long clients = InfoParser.parse(replies.getFirst().text().orElse(""))
-                    .number("connected_clients")
-                    .orElse(0);
+            long clients =
+                    InfoReply.of(replies.getFirst()).number("connected_clients").orElse(0);
             if (clients > MOST_CLIENTS) {
                 crowds.put(node, clients);
             }
@@ -236,7 +234,7 @@ public final class NodeInvestigator implements Investigator {
     private void refused(NodeAddress node, NodeCommand question, NodeReply reply) {
         Set<String> rights = new TreeSet<>();
         if (reply instanceof NodeReply.Failure failure && failure.forbidsCommand()) {
-            rights.add(question.words().toLowerCase(Locale.ROOT).replace(' ', '|'));
+            rights.add(question.right());
         }
         String user = ways.secrets().secretFor(node).flatMap(NodeSecret::user).orElse("default");
         refusals.merge(node, new Participation.Refusal(user, rights, reply.complaint()), (before, now) -> {

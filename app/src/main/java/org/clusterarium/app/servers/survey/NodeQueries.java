@@ -5,8 +5,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.app.servers.ExchangeListener;
@@ -20,7 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * Asks nodes many things, a few at a time; a listener hears the result of each question. Where the user may not ask the first one, the others stay
  * unasked: the server notes each refusal in its ACL log, and counts it.
  */
-final class NodeQueries implements ClusterGateway {
+public final class NodeQueries implements ClusterGateway {
     /** Few enough that clients of the server hardly wait behind them, and that the poller still finds room at the gateway. */
     private static final int AT_ONCE = 128;
 
@@ -123,5 +127,54 @@ final class NodeQueries implements ClusterGateway {
     @Override
     public void close() {
         // the connections belong to the session
+    }
+
+    /** Keeps questions to servers at a pace: after a question, the caller waits until the time of the questions has passed. For one thread. */
+    public static final class RequestPace {
+        /** As fast as the answers come. */
+        static final RequestPace FREE = new RequestPace(0, Integer.MAX_VALUE, () -> 0, nanos -> {});
+
+        private final long nanosEach;
+        private final int atOnce;
+        private final LongSupplier nowNanos;
+        private final LongConsumer sleep;
+        private long nextNanos = Long.MIN_VALUE;
+
+        private RequestPace(long nanosEach, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
+            this.nanosEach = nanosEach;
+            this.atOnce = atOnce;
+            this.nowNanos = nowNanos;
+            this.sleep = sleep;
+        }
+
+        /**
+         * @param atOnce most questions that leave together
+         * @param nowNanos a clock that never goes back
+         * @param sleep waits for so many nanoseconds
+         */
+        static RequestPace of(int perSecond, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
+            return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, atOnce, nowNanos, sleep);
+        }
+
+        public static RequestPace of(int perSecond, int atOnce) {
+            return of(perSecond, atOnce, System::nanoTime, LockSupport::parkNanos);
+        }
+
+        int atOnce() {
+            return atOnce;
+        }
+
+        /** Returns when so many questions may leave. */
+        public void await(int questions) {
+            if (nanosEach == 0) {
+                return;
+            }
+            long now = nowNanos.getAsLong();
+            long leave = Math.max(now, nextNanos);
+            if (leave > now) {
+                sleep.accept(leave - now);
+            }
+            nextNanos = leave + questions * nanosEach;
+        }
     }
 }

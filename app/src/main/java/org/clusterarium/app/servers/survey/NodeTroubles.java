@@ -2,7 +2,6 @@ package org.clusterarium.app.servers.survey;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Keeps which nodes give no usable answer, why and since when, and which commands were denied to this user. */
@@ -84,7 +83,7 @@ public final class NodeTroubles implements ExchangeListener {
         TroubleKind kind = TroubleKind.ofError(failure.message());
         switch (kind) {
             case NO_PERMISSION -> {
-                denied.add(exchange.command().words().toLowerCase(Locale.ROOT).replace(' ', '|'));
+                denied.add(exchange.command().right());
                 answers(node, exchange);
             }
             case OTHER -> answers(node, exchange);

@@ -7,7 +7,7 @@ import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
@@ -41,7 +41,7 @@ public final class OutsideServer {
     public static SortedMap<Integer, Long> databases(ClusterGateway watcher, NodeAddress server) {
         NodeReply told = watcher.ask(server, NodeCommand.of("INFO"));
         return told.text()
-                .map(info -> InfoParser.parse(info).keysByDatabase())
+                .map(info -> InfoReply.parse(info).keysByDatabase())
                 .orElseThrow(() -> new RefusedException(
                         told instanceof NodeReply.Unreachable ? PlanObstacle.SILENT : PlanObstacle.TELLS_NOTHING,
                         server.hostAndPort(),

@@ -4,9 +4,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.RightTrial;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.NodeAddress;
@@ -47,7 +47,7 @@ final class PausedClients {
     /** A pause of writes holds scripts back too, also one that only asks something. */
     private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
         return questions
-                        .askAside(node, RightTrial.script("ping"))
+                        .askAside(node, AclRights.script("ping"))
                         .exceptionally(refused -> NodeReply.Text.of(""))
                         .toCompletableFuture()
                         .join()

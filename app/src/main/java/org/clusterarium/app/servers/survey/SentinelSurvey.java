@@ -19,14 +19,14 @@ import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.SentinelReader;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** One look at all Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {

@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.RightTrial;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.OrderTrial;
 
@@ -88,7 +88,7 @@ public final class SentinelTrials {
     private static CompletionStage<Set<String>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
         List<NodeCommand> questions =
-                rights.stream().map(right -> RightTrial.question(user, right)).toList();
+                rights.stream().map(right -> AclRights.question(user, right)).toList();
         return gateway.send(server, questions.getFirst())
                 .thenCompose(first -> first instanceof NodeReply.Text
                         ? gateway.sendAll(server, questions)

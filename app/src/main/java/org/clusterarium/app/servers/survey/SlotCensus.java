@@ -2,6 +2,7 @@ package org.clusterarium.app.servers.survey;
 
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.history.SlotSample;

@@ -15,7 +15,7 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -143,7 +143,7 @@ final class SlotMeasurement {
     private Set<Integer> databases() {
         Set<Integer> filled = questions.ask(node, List.of(NodeCommand.of("INFO", "keyspace"))).stream()
                 .flatMap(reply -> reply.text().stream())
-                .flatMap(text -> InfoParser.parse(text).keysByDatabase().keySet().stream())
+                .flatMap(text -> InfoReply.parse(text).keysByDatabase().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         return filled.isEmpty() ? Set.of(0) : filled;
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.ClusterTopology;

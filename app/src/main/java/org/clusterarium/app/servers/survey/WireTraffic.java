@@ -3,7 +3,6 @@ package org.clusterarium.app.servers.survey;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
 import org.clusterarium.model.parse.InfoReply;
 
 /**
@@ -19,7 +18,7 @@ record WireTraffic(OptionalLong bytes) {
     private static final long TOLERATED_FACTOR = 2;
 
     static WireTraffic of(NodeReply reply) {
-        InfoReply info = InfoParser.parse(reply.text().orElse(""));
+        InfoReply info = InfoReply.of(reply);
         long in = info.number("total_net_input_bytes").orElse(-1);
         long out = info.number("total_net_output_bytes").orElse(-1);
         return new WireTraffic(in < 0 || out < 0 ? OptionalLong.empty() : OptionalLong.of(in + out));

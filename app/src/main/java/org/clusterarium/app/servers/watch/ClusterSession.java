@@ -16,7 +16,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.BusLink;
@@ -249,7 +249,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             links.consider(polled);
         }
         DeploymentSnapshot linked = polled.withLinks(links.latest());
-        DeploymentSnapshot snapshot = MonitoredGroups.withSentinels(linked, sentinels.get());
+        DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot)
                 : ChangeDetector.inLab(latest, snapshot);

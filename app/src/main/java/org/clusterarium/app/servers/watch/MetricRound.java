@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.history.Metric;
-import org.clusterarium.model.parse.InfoParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -36,8 +36,7 @@ public final class MetricRound {
                                         INFO)
                                 .thenAccept(replies -> replies.getFirst()
                                         .text()
-                                        .ifPresent(
-                                                info -> readings.put(node.id(), Metric.read(InfoParser.parse(info)))))
+                                        .ifPresent(info -> readings.put(node.id(), Metric.read(InfoReply.parse(info)))))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
                 .handle((done, garbled) -> Map.copyOf(readings));

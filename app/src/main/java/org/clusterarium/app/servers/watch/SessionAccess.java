@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.WorkGateway;
 import org.clusterarium.app.servers.survey.Inspector;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.observe.MonitoredGroups;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -57,7 +56,8 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
     /** Asks all nodes now. Blocks. */
     public List<NodeObservation> look() {
-        return MonitoredGroups.of(new Survey(gateway.watcher(), guide.routes()).of(guide.nodes()), guide.sentinels());
+        return NodeObservation.inGroups(
+                new Survey(gateway.watcher(), guide.routes()).of(guide.nodes()), guide.sentinels());
     }
 
     /**

@@ -11,8 +11,8 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.parse.InfoParser;
-import org.clusterarium.model.parse.MalformedReplyException;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -74,7 +74,7 @@ final class VitalRounds implements NodeGauge {
         }
         replies.get(0).text().ifPresent(info -> {
             try {
-                latest.put(id, NodeVitals.of(InfoParser.parse(info), number(slow)));
+                latest.put(id, NodeVitals.of(InfoReply.parse(info), number(slow)));
             } catch (MalformedReplyException garbled) {
                 // it is asked again soon
                 latest.remove(id);

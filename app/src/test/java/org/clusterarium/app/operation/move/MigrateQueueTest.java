@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.Throttle;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;

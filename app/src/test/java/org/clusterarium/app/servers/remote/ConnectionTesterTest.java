@@ -11,22 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.servers.ExchangeListener;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.SecretSupplier;
-import org.clusterarium.app.servers.Tunnel;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.NodeRoute;
-import org.clusterarium.model.deployment.TlsSettings;
-import org.clusterarium.model.deployment.TroubleKind;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
@@ -231,7 +231,7 @@ class ConnectionTesterTest {
             gateway = new org.clusterarium.app.servers.ServerGateway(
                     org.clusterarium.model.deployment.ConnectionMode.LAB,
                     password("", password),
-                    org.clusterarium.app.servers.GatewayLimits.DEFAULT);
+                    org.clusterarium.app.servers.GatewayOptions.GatewayLimits.DEFAULT);
         }
 
         void send(NodeAddress node, String name, String... arguments) {

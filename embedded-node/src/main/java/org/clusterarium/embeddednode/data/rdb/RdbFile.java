@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.keyspace.ValueSize;
 import org.jspecify.annotations.Nullable;

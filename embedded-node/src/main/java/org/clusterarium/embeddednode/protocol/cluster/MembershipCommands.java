@@ -9,8 +9,8 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.protocol.bus.BusAddress;
 import org.clusterarium.embeddednode.resp.Decimal;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.IpText;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
 
 /** MEET, FORGET, REPLICATE, RESET, SAVECONFIG. */

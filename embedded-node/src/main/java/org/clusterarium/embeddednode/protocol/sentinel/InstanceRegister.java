@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import java.util.List;
 import org.clusterarium.embeddednode.core.HostFacts;
-import org.clusterarium.model.topology.IpText;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.jspecify.annotations.Nullable;
 
 /** Who is watched: adds and removes masters, replicas and Sentinels, and resolves their host names. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.keyspace.ListValue;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
-import org.clusterarium.model.deployment.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Keys are read one by one from a file, as {@link RdbReader} reads them from memory. */

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
-import org.clusterarium.model.deployment.AclGrant;
+import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
@@ -113,7 +113,7 @@ public final class ConnectionStateViewModel {
                 facts,
                 connection.troubles().stream().map(this::stale).toList(),
                 lacks,
-                rights.isEmpty() ? Optional.empty() : Optional.of(AclGrant.line(user, rights, true)));
+                rights.isEmpty() ? Optional.empty() : Optional.of(AclRights.grant(user, rights, true)));
     }
 
     private String stale(Trouble trouble) {

@@ -13,7 +13,6 @@ import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.topology.SlotText;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.NodeOption;
 import org.clusterarium.views.wizard.Ticks;
@@ -92,7 +91,7 @@ public final class ReshardViewModel extends WizardRequest {
         blamed = "slots";
         SlotSet typed;
         try {
-            typed = SlotText.parse(slots.get());
+            typed = SlotSet.parse(slots.get());
         } catch (IllegalArgumentException unreadable) {
             return () -> new WizardDraft.Problem(
                     "slots", texts().get("problem.slots", String.valueOf(unreadable.getMessage())));

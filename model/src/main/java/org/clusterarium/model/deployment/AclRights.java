@@ -1,18 +1,38 @@
 package org.clusterarium.model.deployment;
 
+import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How a server is asked for a right without anything being changed. Rights have the words of ACL rules, such as {@code cluster|setslot}. The key
+ * Asks a server for a right without changing anything, and grants missing rights. Rights have the words of ACL rules, such as {@code cluster|setslot}. The key
  * {@code ~} is one that hardly any pattern has but that of all keys.
  */
-public final class RightTrial {
+public final class AclRights {
+    /** Rights that are worth something only together with those to keys and databases. */
+    private static final Set<String> ON_DATA = Set.of(
+            "cluster|migrateslots",
+            "del",
+            "dump",
+            "exists",
+            "mget",
+            "migrate",
+            "pttl",
+            "restore",
+            "restore-asking",
+            "scan",
+            "select",
+            "watch");
+
+    /** Carries nothing out. It is the only script that a read-only connection may run. */
+    static final String SCRIPT = "return redis.acl_check_cmd(unpack(ARGV)) and 1 or 0";
+
     private static final String NODE = "0000000000000000000000000000000000000000";
 
     /** For ACL DRYRUN, which carries nothing out: the arguments only have to be as many as the server expects. */
@@ -108,14 +128,11 @@ public final class RightTrial {
             "restore-asking ~ 0 value",
             "scan 0");
 
-    private RightTrial() {}
+    private AclRights() {}
 
     private static Map<String, String> byRight(String... commands) {
-        return Stream.of(commands).collect(Collectors.toUnmodifiableMap(RightTrial::right, Function.identity()));
-    }
-
-    private static String right(String command) {
-        return command(command).words().toLowerCase(Locale.ROOT).replace(' ', '|');
+        return Stream.of(commands)
+                .collect(Collectors.toUnmodifiableMap(text -> command(text).right(), Function.identity()));
     }
 
     private static NodeCommand command(String text) {
@@ -134,21 +151,55 @@ public final class RightTrial {
                 Stream.concat(Stream.of("DRYRUN", user), words(right).stream()).toArray(String[]::new));
     }
 
-    /** The same question for users who may not ask it, but run scripts. */
+    /**
+     * The same question for users who may run scripts, but not ACL DRYRUN. The answer is 1 or 0, or an error if there is no such command
+     * ({@code script_lua.c}, luaRedisAclCheckCmdPermissionsCommand, since 7.0).
+     */
     public static NodeCommand script(String right) {
-        return AclScript.question(words(right));
+        return NodeCommand.of(
+                "EVAL",
+                Stream.concat(Stream.of(SCRIPT, "0"), words(right).stream()).toArray(String[]::new));
     }
 
     private static List<String> words(String right) {
         String command = ASKED.get(right);
         if (command == null) {
-            throw new IllegalArgumentException("Nobody knows how to ask for " + right);
+            throw new IllegalArgumentException("No question is known for the right " + right);
         }
         return List.of(command.split(" "));
     }
 
     /** What needs the right and does no harm; empty for rights that cannot be tried. */
     public static Optional<NodeCommand> harmless(String right) {
-        return Optional.ofNullable(SENT.get(right)).map(RightTrial::command);
+        return Optional.ofNullable(SENT.get(right)).map(AclRights::command);
+    }
+
+    /** Whether the right is limited to some keys or databases where the user is. */
+    public static boolean isOnData(String right) {
+        return ON_DATA.contains(right);
+    }
+
+    /**
+     * The line of ACL SETUSER that gives a user these rights and no others. What is done to data becomes a selector, which has all keys and databases for these commands alone: the patterns and the
+     * {@code db=} of the user itself would open them to all its other commands, too, and {@code db=} replaces what was permitted before.
+     *
+     * @param rights in the words of ACL rules, such as {@code cluster|setslot}
+     * @param hasSelectors whether the server has selectors, as since 7.0
+     */
+    public static String grant(String user, Collection<String> rights, boolean hasSelectors) {
+        Set<String> sorted = new TreeSet<>(rights);
+        String plain = rules(sorted, false);
+        String onData = rules(sorted, true);
+        if (!onData.isEmpty()) {
+            onData = hasSelectors ? " (~*" + onData + ")" : " ~*" + onData;
+        }
+        return "ACL SETUSER " + user + plain + onData;
+    }
+
+    private static String rules(Set<String> rights, boolean onData) {
+        return rights.stream()
+                .filter(right -> isOnData(right) == onData)
+                .map(right -> " +" + right)
+                .collect(Collectors.joining());
     }
 }
