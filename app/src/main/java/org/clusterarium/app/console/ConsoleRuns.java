@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.operation.OperationContext;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.model.check.Finding;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.clusterarium.app.operation.FunctionLibraries;
+import org.clusterarium.app.operation.ServerFeatures;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
@@ -24,7 +24,7 @@ final class Libraries {
                 && MigrationException.answered(server, "FUNCTION", error).mayPass()) {
             throw MigrationException.answered(server, "FUNCTION", error);
         }
-        return FunctionLibraries.of(reply);
+        return ServerFeatures.libraries(reply);
     }
 
     /** Of all masters together. */

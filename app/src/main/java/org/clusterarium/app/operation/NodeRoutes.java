@@ -3,11 +3,18 @@ package org.clusterarium.app.operation;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -72,9 +79,11 @@ public final class NodeRoutes {
         return address;
     }
 
-    /** Where the source of a MIGRATE reaches the node. */
-    public NodeAddress takesKeysAt(NodeId node, NodeAddress source) {
-        return ports.between(source, addressOf(node));
+    /** MIGRATE from a source to the node, with the port and the login that it takes. */
+    public MigrateCommand migrateTo(NodeId node, NodeAddress source) {
+        NodeAddress target = ports.between(source, addressOf(node));
+        return new MigrateCommand(
+                target, secrets.secretFor(target).map(NodeRoutes::words).orElse(List.of()));
     }
 
     /** Of all nodes that should answer, except some. */
@@ -94,11 +103,6 @@ public final class NodeRoutes {
                 .toList();
     }
 
-    /** Words of MIGRATE with which the source logs in at the target. */
-    public List<byte[]> authentication(NodeAddress target) {
-        return secrets.secretFor(target).map(NodeRoutes::words).orElse(List.of());
-    }
-
     /** Whether the password of some server is several words. */
     public boolean hasPasswordWithSpaces() {
         return addresses.values().stream()
@@ -115,5 +119,77 @@ public final class NodeRoutes {
 
     private static byte[] bytes(String word) {
         return word.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * At which ports servers send keys to each other. Those with {@code tls-cluster} use TLS, and others do not, whichever port we have reached them
+     * by: a MIGRATE to the wrong port waits for its timeout ({@code cluster.c}, migrateGetSocket).
+     */
+    static final class PeerPorts {
+        /** Of servers that were not asked. */
+        static final PeerPorts AS_ANNOUNCED = new PeerPorts(Map.of());
+
+        private static final List<NodeCommand> QUESTIONS = Stream.of(
+                        "tls-cluster", "port", "tls-port", "cluster-announce-port", "cluster-announce-tls-port")
+                .map(setting -> NodeCommand.of("CONFIG", "GET", setting))
+                .toList();
+
+        private final Map<String, Map<String, String>> settings;
+
+        private PeerPorts(Map<String, Map<String, String>> settings) {
+            this.settings = settings;
+        }
+
+        /** Asks all beside each other; {@link #of} takes the answers. */
+        static Map<String, CompletableFuture<List<NodeReply>>> ask(
+                ClusterGateway gateway, Collection<NodeAddress> nodes) {
+            Map<String, CompletableFuture<List<NodeReply>>> asked = new HashMap<>();
+            for (NodeAddress node : nodes) {
+                asked.computeIfAbsent(
+                        node.hostAndPort(),
+                        first -> ServerQuery.send(gateway, node, QUESTIONS).toCompletableFuture());
+            }
+            return asked;
+        }
+
+        /**
+         * Blocks until all have answered. For those that may not tell, what they announce has to do.
+         *
+         * @throws RefusedException if one gives no answer
+         */
+        static PeerPorts of(Map<String, CompletableFuture<List<NodeReply>>> asked) {
+            Map<String, Map<String, String>> settings = new HashMap<>();
+            asked.forEach((node, replies) ->
+                    settings.put(node, ServerQuery.settings(ServerQuery.requireAnswers(node, replies.join()))));
+            return new PeerPorts(settings);
+        }
+
+        /**
+         * Where the source reaches the target.
+         *
+         * @param target as it announces itself
+         * @throws RefusedException if the target listens for no such connections
+         */
+        NodeAddress between(NodeAddress source, NodeAddress target) {
+            String encrypted =
+                    settings.getOrDefault(source.hostAndPort(), Map.of()).get("tls-cluster");
+            Map<String, String> ofTarget = settings.getOrDefault(target.hostAndPort(), Map.of());
+            if (encrypted == null || !ofTarget.containsKey("tls-port")) {
+                return target;
+            }
+            String kind = encrypted.equals("yes") ? "tls-port" : "port";
+            int port = number(ofTarget, kind);
+            if (port == 0) {
+                throw new RefusedException(
+                        PlanObstacle.NO_COMMON_PORT, source.hostAndPort(), target.hostAndPort(), kind, encrypted);
+            }
+            int announced = number(ofTarget, "cluster-announce-" + kind);
+            return new NodeAddress(target.host(), announced == 0 ? port : announced, target.busPort());
+        }
+
+        private static int number(Map<String, String> settings, String name) {
+            String value = settings.getOrDefault(name, "");
+            return value.matches("[0-9]{1,5}") ? Integer.parseInt(value) : 0;
+        }
     }
 }

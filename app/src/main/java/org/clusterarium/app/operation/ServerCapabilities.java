@@ -12,16 +12,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.survey.HiddenKeys;
 import org.clusterarium.app.servers.survey.KeyFormats;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.operation.BigKeys;
+import org.clusterarium.model.operation.MigrateCommand.BigKeys;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState.MoveConcurrency;
+import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
@@ -54,6 +58,9 @@ public final class ServerCapabilities {
 
     /** A node with less memory in use holds no key that MIGRATE would not bring over within its first timeout. */
     private static final long LARGE_BYTES = 64 << 20;
+
+    /** Several sources may feed one target. A source opens and closes the slots of one step while the keys of another travel, so it never waits for us. */
+    private static final MoveConcurrency BY_MIGRATE = new MoveConcurrency(2, 16);
 
     /** A source of MIGRATESLOTS has one job, for cancelling ends all of them; a target may take from several. */
     private static final MoveConcurrency PUSHED = new MoveConcurrency(1, 8);
@@ -115,7 +122,7 @@ public final class ServerCapabilities {
                         .canRelay(addresses.addressOf(way.source()), addresses.addressOf(way.target()))
                         .toCompletableFuture()));
         Map<String, CompletableFuture<List<NodeReply>>> ports =
-                PeerPorts.ask(context.gateway(), peers(steps, addresses, now));
+                PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
         ServerCapabilities asked = new ServerCapabilities(
                 ask(context, addresses, Stream.of(routes, copies, compared).flatMap(Set::stream)),
                 new TreeSet<>(now.nodes().stream()
@@ -129,7 +136,7 @@ public final class ServerCapabilities {
                 .distinct()
                 .filter(target -> asked.known(target).contains("MIGRATESLOTS"))
                 .forEach(target ->
-                        asked.unreadable.put(target, FailedImports.at(context.gateway(), addresses.addressOf(target))));
+                        asked.unreadable.put(target, failedImports(context.gateway(), addresses.addressOf(target))));
         steps.forEach(step -> asked.requireWay(context, step, addresses, now));
         routes.forEach(asked::requireKeys);
         copies.forEach(asked::requireDatabases);
@@ -140,6 +147,18 @@ public final class ServerCapabilities {
                                 now.node(way.getKey().source()),
                                 asked.of(way.getKey().source())));
         return asked;
+    }
+
+    /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */
+    private static SlotSet failedImports(ClusterGateway gateway, NodeAddress target) {
+        return ServerQuery.send(gateway, target, List.of(NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS")))
+                .toCompletableFuture()
+                .join()
+                .stream()
+                .flatMap(reply -> ServerTask.list(reply).stream())
+                .filter(ServerTask::isUnreadable)
+                .map(ServerTask::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     /** Known now, and not when a slot is open. */
@@ -200,20 +219,17 @@ public final class ServerCapabilities {
     }
 
     /** All that send or take keys. */
-    private static Set<NodeAddress> peers(List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
+    private static Set<NodeAddress> peers(
+            Set<Way> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
         Set<NodeAddress> peers = new LinkedHashSet<>();
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.ImportKeys keys) {
                 peers.add(keys.source());
                 peers.addAll(masters(addresses, now));
-            } else if (step instanceof PlanStep.MoveSlots moved) {
-                peers.add(addresses.addressOf(moved.move().source()));
-                peers.add(addresses.addressOf(moved.move().target()));
-            } else if (step instanceof PlanStep.MoveKeys moved) {
-                peers.add(addresses.addressOf(moved.source()));
-                peers.add(addresses.addressOf(moved.owner()));
             }
         }
+        routes.forEach(
+                way -> peers.addAll(List.of(addresses.addressOf(way.source()), addresses.addressOf(way.target()))));
         return peers;
     }
 
@@ -421,23 +437,11 @@ public final class ServerCapabilities {
         return canRelay(move) && wanted >= RunnerOptions.DEFAULT.openSlots() ? RELAYED_PER_STEP : wanted;
     }
 
-    /**
-     * Sets how many databases there are, and how many moves run beside each other: a server with CLUSTER MIGRATION takes part in one only.
-     */
-    public RunnerOptions adapt(RunnerOptions options) {
-        RunnerOptions adapted = options.withMove(options.move().withDatabases(databases()));
-        if (!anyMovesByItself()) {
-            return adapted;
-        }
+    /** How many moves run beside each other: a server with CLUSTER MIGRATION takes part in one only. */
+    public MoveConcurrency concurrency() {
         boolean allPush =
                 said.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
-        return new RunnerOptions(
-                allPush ? PUSHED : MoveConcurrency.DISJOINT,
-                adapted.move(),
-                options.openSlots(),
-                options.migrations(),
-                options.relayed(),
-                options.accepted());
+        return !anyMovesByItself() ? BY_MIGRATE : allPush ? PUSHED : MoveConcurrency.DISJOINT;
     }
 
     private boolean anyMovesByItself() {

@@ -1,11 +1,11 @@
 package org.clusterarium.app.operation;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.survey.SlotMoveCommands;
 import org.clusterarium.model.check.NodeFacts;
@@ -34,7 +34,7 @@ import org.clusterarium.model.preview.MoveRates;
  * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if it does not tell
  * @param refusals why it refuses writes, if it does
  */
-record ServerFeatures(
+public record ServerFeatures(
         Optional<ReportedVersion> version,
         Set<String> migrations,
         Map<String, String> functions,
@@ -47,6 +47,9 @@ record ServerFeatures(
         long keys,
         long nodeTimeoutMillis,
         Set<WriteObstacle> refusals) {
+    /** Answered with what {@link #libraries} reads. */
+    public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
+
     /** Of a server that may not tell, or was not asked. */
     static final ServerFeatures SILENT = new ServerFeatures(
             Optional.empty(), Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
@@ -60,7 +63,7 @@ record ServerFeatures(
                             NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
                             NodeCommand.of("CONFIG", "GET", "databases"),
                             NodeCommand.of("INFO", "commandstats"),
-                            FunctionLibraries.QUESTION),
+                            LIBRARIES),
                     WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
             .toList();
 
@@ -88,7 +91,7 @@ record ServerFeatures(
         return new ServerFeatures(
                 version,
                 mixes || loses ? Set.of() : SlotMoveCommands.known(replies.get(0)),
-                FunctionLibraries.of(replies.get(6)),
+                libraries(replies.get(6)),
                 databases,
                 filled,
                 told instanceof NodeReply.Sequence,
@@ -99,19 +102,22 @@ record ServerFeatures(
                         .isPresent(),
                 keys.values().stream().mapToLong(Long::longValue).sum(),
                 replies.get(3).parameter().orElse(Long.MAX_VALUE),
-                WriteCheck.refusals(NodeFacts.of(NodeInfo.of(info), false), settings(replies)));
+                WriteCheck.refusals(
+                        NodeFacts.of(NodeInfo.of(info), false),
+                        ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
     }
 
-    private static Map<String, String> settings(List<NodeReply> replies) {
-        Map<String, String> settings = new TreeMap<>();
-        for (NodeReply reply : replies.subList(FIRST_SETTING, replies.size())) {
-            if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
-                settings.put(
-                        pair.items().get(0).text().orElse(""),
-                        pair.items().get(1).text().orElse(""));
+    /** The code of each function library by its name; none from servers before 7.0. */
+    public static Map<String, String> libraries(NodeReply reply) {
+        Map<String, String> libraries = new LinkedHashMap<>();
+        for (NodeReply library : reply.items()) {
+            Map<String, NodeReply> fields = library.fields();
+            if (fields.get("library_name") instanceof NodeReply.Text name
+                    && fields.get("library_code") instanceof NodeReply.Text code) {
+                libraries.put(name.exact(), code.exact());
             }
         }
-        return settings;
+        return libraries;
     }
 
     private static long room(InfoReply info) {

@@ -2,6 +2,7 @@ package org.clusterarium.app.operation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -27,10 +28,11 @@ public final class SlotCommands {
         return NodeCommand.of("CLUSTER", words.toArray(String[]::new));
     }
 
-    /** Such as {@code CLUSTER SETSLOT 7 STABLE}. */
-    public static NodeCommand setSlot(int slot, String... state) {
-        List<String> words = new ArrayList<>(List.of("SETSLOT", Integer.toString(slot)));
-        words.addAll(List.of(state));
-        return NodeCommand.of("CLUSTER", words.toArray(String[]::new));
+    /** Such as {@code CLUSTER SETSLOT 7 STABLE}, for each slot. */
+    public static List<NodeCommand> setSlots(SlotSet slots, String... state) {
+        return slots.stream()
+                .mapToObj(slot -> Stream.concat(Stream.of("SETSLOT", Integer.toString(slot)), Stream.of(state)))
+                .map(words -> NodeCommand.of("CLUSTER", words.toArray(String[]::new)))
+                .toList();
     }
 }

@@ -106,7 +106,8 @@ class ServerCapabilitiesTest {
             NodeAddress source = NOW.node(SOURCE).orElseThrow().address();
             assertThat(capabilities
                             .routes(NOW, PLAN, SecretSupplier.NONE)
-                            .takesKeysAt(TARGET, source)
+                            .migrateTo(TARGET, source)
+                            .target()
                             .port())
                     .as("for TLS")
                     .isEqualTo(6390);

@@ -82,6 +82,16 @@ public final class NodeCommand {
         return new NodeCommand(copies);
     }
 
+    /** A command whose only argument is a key, such as {@code DUMP key}; the name may have two words. */
+    public static NodeCommand ofKey(String name, byte[] key) {
+        List<byte[]> words = new ArrayList<>();
+        for (String word : name.split(" ", -1)) {
+            words.add(word.getBytes(StandardCharsets.UTF_8));
+        }
+        words.add(key);
+        return ofBytes(words);
+    }
+
     /** As {@link #ofBytes}, for neighbours who change neither the list nor what is in it: a move of slots makes hundred thousands. */
     static NodeCommand sharing(List<byte[]> arguments) {
         return new NodeCommand(arguments);

@@ -1,5 +1,7 @@
 package org.clusterarium.model.operation;
 
+import org.clusterarium.model.operation.MigrateCommand.BigKeys;
+
 /**
  * How a legacy slot move deals with what it finds.
  *

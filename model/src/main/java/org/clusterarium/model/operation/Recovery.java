@@ -35,9 +35,14 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
                 .filter(reason -> reason.what() == PlanObstacle.MAY_BE_HALF_MOVED)
                 .findFirst()
                 .ifPresent(reason -> {
-                    throw new RefusedException("There is no way back yet: " + reason.text(), reason);
+                    throw noWayBack(reason);
                 });
         return rollBack;
+    }
+
+    /** The refusal to go back while slots may still be on their way. */
+    public static RefusedException noWayBack(Reason reason) {
+        return new RefusedException("There is no way back yet: " + reason.text(), reason);
     }
 
     public boolean canResume() {

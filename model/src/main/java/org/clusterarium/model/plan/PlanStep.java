@@ -1,12 +1,5 @@
 package org.clusterarium.model.plan;
 
-import static org.clusterarium.model.plan.StepRule.ADD_SLOTS;
-import static org.clusterarium.model.plan.StepRule.DELETE_SLOTS;
-import static org.clusterarium.model.plan.StepRule.INFO;
-import static org.clusterarium.model.plan.StepRule.LIST_KEYS;
-import static org.clusterarium.model.plan.StepRule.SET_SLOT;
-import static org.clusterarium.model.plan.StepRule.VIEW;
-
 import java.util.List;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.text.WireName;
@@ -18,7 +11,7 @@ import org.clusterarium.model.topology.SlotSet;
  * One thing to do, or to wait for. Nodes are named by id; where they are stands in {@link Plan#nodes()}. Each step can be carried out again without harm:
  * after an interruption it is, unless the cluster shows that it was done.
  *
- * <p>A new kind of step is a record here, a class in {@code app.operation.step} that carries it out, for which {@code StepFactory} asks, its sentence in
+ * <p>A new kind of step is a record here, a class in {@code app.operation.step} with its rights and commands, a line in {@code Step.of}, its sentence in
  * {@code Plan.properties}, and its line in {@code docs/json.md}. Files and JSON answers need nothing more.
  */
 public sealed interface PlanStep {
@@ -37,8 +30,7 @@ public sealed interface PlanStep {
                             now -> now.give(move.source(), move.target(), move.slots()),
                             undo -> undo.add(new MoveSlots(new SlotMove(move.target(), move.source(), move.slots()))))
                     .needs(StepRule.ownedByEither(move))
-                    .needs(StepRule.usableMaster(move.target()))
-                    .asksEach(List.of(move.source(), move.target()), VIEW);
+                    .needs(StepRule.usableMaster(move.target()));
         }
     }
 
@@ -51,10 +43,7 @@ public sealed interface PlanStep {
     record MoveKeys(NodeId source, NodeId owner, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.close(source, slots))
-                    // keys that both have are compared, which turns out when the slots are marked already
-                    .asks(source, VIEW, SET_SLOT, LIST_KEYS, "migrate", "asking", "dump")
-                    .asks(owner, "dump");
+            return StepRule.lasts(now -> now.close(source, slots));
         }
     }
 
@@ -68,9 +57,7 @@ public sealed interface PlanStep {
     record DeleteCopies(NodeId node, NodeId owner, SlotSet slots, boolean differing) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.close(node, slots))
-                    .asks(node, VIEW, SET_SLOT, LIST_KEYS, "asking", "dump", "del")
-                    .asks(owner, "dump");
+            return StepRule.lasts(now -> now.close(node, slots));
         }
     }
 
@@ -80,8 +67,7 @@ public sealed interface PlanStep {
         @Override
         public StepRule rule() {
             return StepRule.comesBack(now -> now.add(node, slots), undo -> undo.add(new DeleteSlots(node, slots)))
-                    .needs(StepRule.ownedByNobody(slots))
-                    .asks(node, VIEW, ADD_SLOTS);
+                    .needs(StepRule.ownedByNobody(slots));
         }
     }
 
@@ -93,8 +79,7 @@ public sealed interface PlanStep {
     record ClaimSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.claim(node, slots))
-                    .asks(node, VIEW, SET_SLOT, DELETE_SLOTS, ADD_SLOTS, "cluster|bumpepoch");
+            return StepRule.lasts(now -> now.claim(node, slots));
         }
     }
 
@@ -107,7 +92,7 @@ public sealed interface PlanStep {
     record YieldSlots(NodeId node, NodeId owner, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.take(node, slots)).asks(node, VIEW, SET_SLOT, DELETE_SLOTS);
+            return StepRule.lasts(now -> now.take(node, slots));
         }
     }
 
@@ -116,7 +101,7 @@ public sealed interface PlanStep {
     record CloseSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(now -> now.close(node, slots)).asks(node, VIEW, SET_SLOT);
+            return StepRule.leavesNothing(now -> now.close(node, slots));
         }
     }
 
@@ -125,8 +110,7 @@ public sealed interface PlanStep {
     record DeleteSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(now -> now.take(node, slots))
-                    .asks(node, VIEW, "cluster|countkeysinslot", DELETE_SLOTS);
+            return StepRule.leavesNothing(now -> now.take(node, slots));
         }
     }
 
@@ -144,9 +128,7 @@ public sealed interface PlanStep {
     record Meet(NodeId node, NodeId other) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.join(node, other), undo -> undo.sendAway(node, other))
-                    .asks(node, VIEW, "cluster|meet")
-                    .asks(other, VIEW);
+            return StepRule.comesBack(now -> now.join(node, other), undo -> undo.sendAway(node, other));
         }
     }
 
@@ -155,8 +137,7 @@ public sealed interface PlanStep {
     record AwaitAgreement(int nodes) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(Projection::stay, undo -> undo.awaitAgain(this))
-                    .asksEverybody();
+            return StepRule.comesBack(Projection::stay, undo -> undo.awaitAgain(this));
         }
     }
 
@@ -168,9 +149,7 @@ public sealed interface PlanStep {
     record CopyFunctions(NodeId source, NodeId node) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay)
-                    .asks(source, "function|list")
-                    .asks(node, "function|list", "function|load");
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -181,8 +160,7 @@ public sealed interface PlanStep {
         public StepRule rule() {
             return StepRule.comesBack(now -> now.follow(node, master), undo -> undo.followAgain(this))
                     .needs(StepRule.usableMaster(master))
-                    .needs(StepRule.withoutSlots(node))
-                    .asks(node, VIEW, "cluster|replicate");
+                    .needs(StepRule.withoutSlots(node));
         }
     }
 
@@ -191,9 +169,7 @@ public sealed interface PlanStep {
     record AwaitReplica(NodeId replica, NodeId master) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay)
-                    .asks(replica, VIEW, INFO)
-                    .asks(master, INFO);
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -206,8 +182,7 @@ public sealed interface PlanStep {
     record Detach(NodeId node, NodeId master) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.remove(node), undo -> undo.follow(node, master))
-                    .asks(node, "replicaof");
+            return StepRule.comesBack(now -> now.remove(node), undo -> undo.follow(node, master));
         }
     }
 
@@ -219,11 +194,8 @@ public sealed interface PlanStep {
     record Failover(NodeId replica, NodeId master, FailoverMode mode) implements PlanStep {
         @Override
         public StepRule rule() {
-            StepRule rule = StepRule.comesBack(now -> now.failOver(replica, master), undo -> undo.failBack(this))
-                    .needs(StepRule.replicaOf(replica, master))
-                    .asks(replica, "cluster|failover", "cluster|bumpepoch")
-                    .asksEverybody();
-            return mode == FailoverMode.ORDERLY ? rule.asks(master, "client|pause", "client|unpause") : rule;
+            return StepRule.comesBack(now -> now.failOver(replica, master), undo -> undo.failBack(this))
+                    .needs(StepRule.replicaOf(replica, master));
         }
     }
 
@@ -238,7 +210,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay).asks(node, INFO);
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -254,9 +226,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.remove(node))
-                    .needs(StepRule.withoutSlots(node))
-                    .asksEach(by, VIEW, "cluster|forget");
+            return StepRule.lasts(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
         }
     }
 
@@ -268,7 +238,7 @@ public sealed interface PlanStep {
     record Reset(NodeId node, boolean hard) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.remove(node)).asks(node, VIEW, "cluster|reset");
+            return StepRule.lasts(now -> now.remove(node));
         }
     }
 
@@ -286,9 +256,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay)
-                    .asks(node, VIEW, INFO, "scan", "flushall", "cluster|reset")
-                    .asksEach(masters, VIEW, "exists");
+            return StepRule.lasts(Projection::stay);
         }
     }
 
@@ -306,8 +274,8 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value)))
-                    .asks(node, "config|set");
+            return StepRule.comesBack(
+                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value)));
         }
     }
 
@@ -316,7 +284,7 @@ public sealed interface PlanStep {
     record Shutdown(NodeId node) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay).asks(node, "shutdown");
+            return StepRule.lasts(Projection::stay);
         }
     }
 
@@ -342,9 +310,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(projection -> projection.comeBack(nodes))
-                    .asksEach(nodes, INFO)
-                    .asksEverybody();
+            return StepRule.leavesNothing(projection -> projection.comeBack(nodes));
         }
     }
 
@@ -362,7 +328,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay).asksEach(nodes, INFO);
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -378,7 +344,7 @@ public sealed interface PlanStep {
     record ImportKeys(NodeAddress source, boolean copy, boolean replace, int database, int into) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay).asksEverybody();
+            return StepRule.lasts(Projection::stay);
         }
     }
 
@@ -387,7 +353,7 @@ public sealed interface PlanStep {
     record SaveData(NodeId node, NodeId master) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay).asks(node, "sync");
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -396,7 +362,7 @@ public sealed interface PlanStep {
     record SaveTopology() implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay).asksEverybody();
+            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -411,7 +377,7 @@ public sealed interface PlanStep {
     record RestoreData(String folder, long keys, boolean withoutModules) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay).asksEverybody();
+            return StepRule.lasts(Projection::stay);
         }
     }
 }

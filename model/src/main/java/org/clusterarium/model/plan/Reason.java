@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.text.Failures;
 
 /**
  * A reason as a value, which each view words in its own language.
@@ -21,6 +22,13 @@ public record Reason(PlanObstacle what, List<Object> facts) {
     /** What a node answered instead of what was hoped for, or why it did not answer. */
     public static Reason said(NodeReply reply) {
         return of(reply.answered() ? PlanObstacle.SAID : PlanObstacle.NO_REPLY, reply.complaint());
+    }
+
+    /** Why something failed: the reason of a refusal, otherwise the words of the failure. */
+    public static Reason of(Throwable failure) {
+        return Failures.cause(failure) instanceof RefusedException refused
+                ? refused.reason()
+                : of(PlanObstacle.SAID, Failures.message(failure));
     }
 
     /** The sentence in English, without a full stop, ids of nodes in full. */

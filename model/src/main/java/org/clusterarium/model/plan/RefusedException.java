@@ -8,8 +8,12 @@ public final class RefusedException extends IllegalStateException {
 
     /** @param facts in the order in which the sentence names them */
     public RefusedException(PlanObstacle what, Object... facts) {
-        super(sentence(what.with(facts)));
-        reason = Reason.of(what, facts);
+        this(Reason.of(what, facts));
+    }
+
+    /** The message is the sentence of the reason. */
+    public RefusedException(Reason reason) {
+        this(sentence(reason.text()), reason);
     }
 
     /** @param message in English, where it says more than the sentence of the reason */

@@ -1,7 +1,5 @@
 package org.clusterarium.model.plan;
 
-import static org.clusterarium.model.plan.StepRule.INFO;
-
 import java.util.List;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -37,9 +35,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
         @Override
         public StepRule rule() {
             StepRule rule = StepRule.comesBack(now -> now.failOver(replica, master), undo -> undo.failBack(this));
-            return (isOpen ? rule : rule.needs(StepRule.replicaOf(replica, master)))
-                    .asks(replica, INFO)
-                    .asks(master, INFO, "replicaof", "client|kill", "client|pause", "client|unpause");
+            return isOpen ? rule : rule.needs(StepRule.replicaOf(replica, master));
         }
     }
 
@@ -59,9 +55,8 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
         @Override
         public StepRule rule() {
             return StepRule.comesBack(
-                            Projection::stay,
-                            undo -> undo.add(new Prefer(name, replica, before, priority, !isBack, sentinels)))
-                    .asks(replica, "config|set", "config|rewrite");
+                    Projection::stay,
+                    undo -> undo.add(new Prefer(name, replica, before, priority, !isBack, sentinels)));
         }
     }
 

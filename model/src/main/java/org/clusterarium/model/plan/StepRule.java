@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -11,40 +12,19 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What planners, previews and the runner must know of a step: what the cluster must be like for it, what it changes, whether it can be taken back, and which
- * rights it needs where.
+ * What planners, previews and the runner must know of a step: what the cluster must be like for it, what it changes, and whether it can be taken back.
  *
  * @param change what the step does to the members, their roles and their slots
  * @param wayBack plans the steps that take it back; empty if nothing does
  * @param needs what must hold when its turn comes
- * @param rights for the commands that it sends to single nodes, the same on all servers
- * @param asksAll whether it also asks every member how it sees the cluster
  */
-public record StepRule(
-        Consumer<Projection> change,
-        Optional<Consumer<UndoPlanner>> wayBack,
-        List<Need> needs,
-        List<Rights> rights,
-        boolean asksAll) {
-    static final String VIEW = "cluster|nodes";
-    static final String SET_SLOT = "cluster|setslot";
-    static final String LIST_KEYS = "cluster|getkeysinslot";
-    static final String ADD_SLOTS = "cluster|addslotsrange";
-    static final String DELETE_SLOTS = "cluster|delslotsrange";
-    static final String INFO = "info";
+public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanner>> wayBack, List<Need> needs) {
 
     /** Something that must hold. */
     public interface Need {
         /** Why it does not hold; empty if it does. */
         Optional<Reason> hindrance(ClusterTopology now);
     }
-
-    /**
-     * What a node must permit.
-     *
-     * @param commands in the words of ACL rules, such as {@code cluster|setslot}
-     */
-    public record Rights(NodeId node, List<String> commands) {}
 
     /** A step after which there is nothing to take back. */
     static StepRule leavesNothing(Consumer<Projection> change) {
@@ -53,38 +33,17 @@ public record StepRule(
 
     /** A step that cannot be taken back, or not wholly. */
     static StepRule lasts(Consumer<Projection> change) {
-        return new StepRule(change, Optional.empty(), List.of(), List.of(), false);
+        return new StepRule(change, Optional.empty(), List.of());
     }
 
     /** A step that others take back. */
     static StepRule comesBack(Consumer<Projection> change, Consumer<UndoPlanner> wayBack) {
-        return new StepRule(change, Optional.of(wayBack), List.of(), List.of(), false);
+        return new StepRule(change, Optional.of(wayBack), List.of());
     }
 
     StepRule needs(Need need) {
-        return new StepRule(change, wayBack, plus(needs, need), rights, asksAll);
-    }
-
-    StepRule asks(NodeId node, String... commands) {
-        return new StepRule(change, wayBack, needs, plus(rights, new Rights(node, List.of(commands))), asksAll);
-    }
-
-    StepRule asksEach(List<NodeId> nodes, String... commands) {
-        StepRule all = this;
-        for (NodeId node : nodes) {
-            all = all.asks(node, commands);
-        }
-        return all;
-    }
-
-    StepRule asksEverybody() {
-        return new StepRule(change, wayBack, needs, rights, true);
-    }
-
-    private static <T> List<T> plus(List<T> list, T one) {
-        List<T> longer = new ArrayList<>(list);
-        longer.add(one);
-        return List.copyOf(longer);
+        return new StepRule(
+                change, wayBack, Stream.concat(needs.stream(), Stream.of(need)).toList());
     }
 
     /** Why the step does not fit the cluster, if it does not. */

@@ -11,11 +11,17 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
@@ -25,6 +31,21 @@ import org.clusterarium.model.topology.SlotSet;
  * time and follows MOVED and ASK. What a client wrote last under a key is remembered; at the end it must be found.
  */
 final class MovingServers {
+    static final NodeReply OK = NodeReply.Text.of("OK");
+    static final NodeReply LOST = new NodeReply.Unreachable("lost", TroubleKind.LOST);
+    static final NodeReply TIMEOUT = new NodeReply.Failure("IOERR error or timeout reading to target instance");
+    static final NodeReply BUSY =
+            new NodeReply.Failure("ERR Target instance replied with error: BUSYKEY Target key name already exists.");
+
+    /** From the first server to the second one. */
+    static final SlotMigration.Nodes ENDS = new SlotMigration.Nodes(
+            Clusters.id(0),
+            Clusters.id(1),
+            List.of(Clusters.id(2)),
+            new MigrateCommand(
+                    NodeAddress.of("10.0.0.1", 7_001),
+                    List.of("AUTH".getBytes(StandardCharsets.UTF_8), "pw".getBytes(StandardCharsets.UTF_8))));
+
     private static final int DATABASES = 2;
 
     private static final class Server {
@@ -44,6 +65,7 @@ final class MovingServers {
     private final Set<String> doubled = new TreeSet<>();
 
     private int writes;
+    private int selected;
     /** The transaction of a relay whose connection was lost: it may still wait in the source's buffers. */
     private Runnable waiting = () -> {};
 
@@ -97,36 +119,70 @@ final class MovingServers {
         written.get(database).put(key, value);
     }
 
-    MoveAnswer execute(MoveAction action, SplittableRandom random) {
-        Server server = server(action.node());
-        int slot = action.slot();
-        if (action instanceof MoveAction.SetImporting importing) {
-            if (server.owned.get(slot)) {
-                return new MoveAnswer.Refused("ERR I'm already the owner of hash slot " + slot);
-            }
-            server.importing.put(slot, importing.source());
-        } else if (action instanceof MoveAction.SetMigrating migrating) {
-            if (!server.owned.get(slot)) {
-                return new MoveAnswer.Refused("ERR I'm not the owner of hash slot " + slot);
-            }
-            server.migrating.put(slot, migrating.target());
-        } else if (action instanceof MoveAction.ListKeys list) {
-            return new MoveAnswer.Keys(keys(server, slot, list.database()).stream()
-                    .limit(list.count())
-                    .map(key -> key.getBytes(StandardCharsets.UTF_8))
-                    .toList());
-        } else if (action instanceof MoveAction.MigrateKeys migrate) {
-            return migrate(server, migrate, random);
-        } else if (action instanceof MoveAction.SetOwner owner) {
-            return setOwner(action.node(), owner.owner(), slot);
-        } else if (action instanceof MoveAction.RelayKeys relay) {
-            return relay(server, relay, random);
-        } else if (action instanceof MoveAction.ProbeRelease look) {
-            return look(server, look, random);
-        } else if (action instanceof MoveAction.DropCopies drop) {
-            drop.keys().forEach(key -> server.data.get(0).remove(text(key)));
+    NodeReply execute(Request request, SplittableRandom random) {
+        if (request.isRelay()) {
+            return relay(server(request.node()), request, random);
         }
-        return new MoveAnswer.Ok();
+        List<NodeReply> replies = new ArrayList<>();
+        for (NodeCommand command : request.commands()) {
+            replies.add(execute(request, command, random));
+        }
+        if (selected != 0) {
+            throw new AssertionError("The connection stays in database " + selected);
+        }
+        return replies.get(request.decisive());
+    }
+
+    private NodeReply execute(Request request, NodeCommand command, SplittableRandom random) {
+        Server server = server(request.node());
+        switch (command.words()) {
+            case "SELECT" -> selected = Integer.parseInt(command.text(1));
+            case "DEL" -> server.data.get(selected).remove(command.text(1));
+            case "ASKING", "CLUSTER COUNTKEYSINSLOT" -> {}
+            case "CLUSTER SETSLOT" -> {
+                return setSlot(request.node(), Integer.parseInt(command.text(2)), command);
+            }
+            case "CLUSTER GETKEYSINSLOT" -> {
+                return new NodeReply.Sequence(keys(server, Integer.parseInt(command.text(2)), selected).stream()
+                        .limit(Integer.parseInt(command.text(3)))
+                        .<NodeReply>map(NodeReply.Text::of)
+                        .toList());
+            }
+            case "MIGRATE" -> {
+                return migrate(server, request.slot(), command, random);
+            }
+            case "EXISTS" -> {
+                return exists(server, request.slot(), command.text(1), random);
+            }
+            default -> throw new AssertionError("Unknown command " + command);
+        }
+        return OK;
+    }
+
+    private NodeReply setSlot(NodeId node, int slot, NodeCommand command) {
+        Server server = server(node);
+        switch (command.text(3)) {
+            case "IMPORTING" -> {
+                if (server.owned.get(slot)) {
+                    return new NodeReply.Failure("ERR I'm already the owner of hash slot " + slot);
+                }
+                server.importing.put(slot, new NodeId(command.text(4)));
+            }
+            case "MIGRATING" -> {
+                if (!server.owned.get(slot)) {
+                    return new NodeReply.Failure("ERR I'm not the owner of hash slot " + slot);
+                }
+                server.migrating.put(slot, new NodeId(command.text(4)));
+            }
+            case "STABLE" -> {
+                server.importing.remove(slot);
+                server.migrating.remove(slot);
+            }
+            default -> {
+                return setOwner(node, new NodeId(command.text(4)), slot);
+            }
+        }
+        return OK;
     }
 
     private static String text(byte[] key) {
@@ -134,8 +190,8 @@ final class MovingServers {
     }
 
     /** Copies, lets a client write, and releases the slot if that changed none of the keys; any answer may be lost. */
-    private MoveAnswer relay(Server source, MoveAction.RelayKeys relay, SplittableRandom random) {
-        Server target = server(relay.target());
+    private NodeReply relay(Server source, Request relay, SplittableRandom random) {
+        Server target = server(ENDS.target());
         if (!target.importing.containsKey(relay.slot())) {
             throw new AssertionError("Copies went to a node that refuses them");
         }
@@ -153,31 +209,32 @@ final class MovingServers {
                     .allMatch(key -> String.valueOf(copies.get(key))
                             .equals(String.valueOf(source.data.get(0).get(key))));
             if (isSame && !copies.isEmpty() && source.owned.get(relay.slot())) {
-                source.migrating.put(relay.slot(), relay.target());
+                source.migrating.put(relay.slot(), ENDS.target());
                 source.data.get(0).keySet().removeAll(copies.keySet());
                 isReleased[0] = true;
             }
         };
         if (random.nextInt(8) == 0) {
             waiting = random.nextInt(3) > 0 ? release : () -> {};
-            return new MoveAnswer.Unknown("lost", false);
+            return LOST;
         }
         release.run();
         if (!isReleased[0]) {
             target.data.get(0).keySet().removeAll(copies.keySet());
-            return new MoveAnswer.Declined();
+            return SlotRelay.DECLINED;
         }
-        return keys(source, relay.slot(), 0).isEmpty() ? new MoveAnswer.Ok() : new MoveAnswer.SentOn();
+        return keys(source, relay.slot(), 0).isEmpty() ? OK : SlotRelay.KEYS_LEFT;
     }
 
     /** After its second answer the source has read all that was sent before. */
-    private MoveAnswer look(Server source, MoveAction.ProbeRelease look, SplittableRandom random) {
+    private NodeReply exists(Server source, int slot, String key, SplittableRandom random) {
         if (random.nextBoolean()) {
             settle();
         }
-        boolean isThere = source.data.get(0).containsKey(text(look.key()));
-        MoveAnswer answer =
-                !isThere && source.migrating.containsKey(look.slot()) ? new MoveAnswer.SentOn() : new MoveAnswer.Ok();
+        boolean isThere = source.data.get(0).containsKey(key);
+        NodeReply answer = !isThere && source.migrating.containsKey(slot)
+                ? new NodeReply.Failure("ASK " + slot)
+                : new NodeReply.Whole(isThere ? 1 : 0);
         settle();
         return answer;
     }
@@ -188,40 +245,41 @@ final class MovingServers {
         waiting = () -> {};
     }
 
-    private MoveAnswer migrate(Server source, MoveAction.MigrateKeys migrate, SplittableRandom random) {
-        Server target = server(migrate.target());
-        if (!target.importing.containsKey(migrate.slot()) && !target.owned.get(migrate.slot())) {
-            return new MoveAnswer.Refused("ERR Target instance replied with error: MOVED");
+    private NodeReply migrate(Server source, int slot, NodeCommand command, SplittableRandom random) {
+        Server target = server(ENDS.target());
+        List<String> words =
+                command.arguments().stream().map(MovingServers::text).toList();
+        if (!target.importing.containsKey(slot) && !target.owned.get(slot)) {
+            return new NodeReply.Failure("ERR Target instance replied with error: MOVED");
         }
         boolean timesOut = random.nextInt(12) == 0;
         boolean busy = false;
-        for (byte[] bytes : migrate.keys()) {
-            String key = new String(bytes, StandardCharsets.UTF_8);
-            String value = source.data.get(migrate.database()).get(key);
+        for (String key : words.subList(words.indexOf("KEYS") + 1, words.size())) {
+            String value = source.data.get(selected).get(key);
             if (value == null) {
                 continue;
             }
-            Map<String, String> place = target.data.get(migrate.database());
-            if (place.containsKey(key) && !migrate.replace()) {
+            Map<String, String> place = target.data.get(Integer.parseInt(command.text(4)));
+            if (place.containsKey(key) && !words.contains("REPLACE")) {
                 busy = true;
                 continue;
             }
             place.put(key, value);
             if (timesOut && random.nextBoolean()) {
                 doubled.add(key);
-                return new MoveAnswer.TimedOut();
+                return TIMEOUT;
             }
-            source.data.get(migrate.database()).remove(key);
+            source.data.get(selected).remove(key);
         }
-        return timesOut ? new MoveAnswer.TimedOut() : busy ? new MoveAnswer.Busy() : new MoveAnswer.Ok();
+        return timesOut ? TIMEOUT : busy ? BUSY : OK;
     }
 
-    private MoveAnswer setOwner(NodeId node, NodeId owner, int slot) {
+    private NodeReply setOwner(NodeId node, NodeId owner, int slot) {
         Server server = server(node);
         if (server.owned.get(slot) && !node.equals(owner)) {
             if (!keys(server, slot, 0).isEmpty()) {
-                return new MoveAnswer.Refused("ERR Can't assign hashslot " + slot
-                        + " to a different node while I still " + "hold keys for this hash slot.");
+                return new NodeReply.Failure("ERR Can't assign hashslot " + slot + " to a different node while I still "
+                        + "hold keys for this hash slot.");
             }
             server.owned.clear(slot);
         }
@@ -232,7 +290,7 @@ final class MovingServers {
             server.owned.set(slot);
             server.importing.remove(slot);
         }
-        return new MoveAnswer.Ok();
+        return OK;
     }
 
     /** The bus tells the others of the latest owner: who owned the slot until then deletes its keys, but keeps its mark of the migration. */

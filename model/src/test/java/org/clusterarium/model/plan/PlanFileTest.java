@@ -1,23 +1,17 @@
 package org.clusterarium.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.clusterarium.model.plan.Clusters.id;
 
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.clusterarium.model.EachKind;
 import org.clusterarium.model.Seeds;
-import org.clusterarium.model.deployment.AclRights;
-import org.clusterarium.model.deployment.CommandPolicy;
-import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
@@ -54,25 +48,6 @@ class PlanFileTest {
     @Test
     void everyKindOfStepComesBackAsItWas() throws IOException {
         assertThat(read(text(everyStep()))).isEqualTo(everyStep());
-    }
-
-    @Test
-    void whatStepsAskOfServersMayBeSentAndCanBeAskedFor() {
-        for (PlanStep step : everyStep().steps()) {
-            for (StepRule.Rights rights : step.rule().rights()) {
-                for (String right : rights.commands()) {
-                    assertThatCode(() -> AclRights.question("default", right))
-                            .describedAs("AclRights knows how to ask for " + right)
-                            .doesNotThrowAnyException();
-                    String[] words = right.split("\\|");
-                    NodeCommand command = NodeCommand.of(words[0], Arrays.copyOfRange(words, 1, words.length));
-                    // SYNC turns a connection into a stream of data, and has one of its own
-                    assertThat(right.equals("sync") || CommandPolicy.permitsStep(ConnectionMode.OPERATE, command))
-                            .describedAs("CommandPolicy lets steps send " + right)
-                            .isTrue();
-                }
-            }
-        }
     }
 
     @Test

@@ -76,7 +76,6 @@ class ArchitectureTest {
                         ROOT + "model.serverlog.LogReading",
                         ROOT + "app.servers.remote.ConnectionTester",
                         ROOT + "model.plan.CreatePlanner",
-                        ROOT + "app.operation.step.Dialect",
                         ROOT + "screenshots."),
                 PackageRules.viewModelsWithoutToolkit(ROOT + "views.."),
                 PackageRules.viewModelsAreTested(ROOT + "views..", TESTS),

@@ -20,7 +20,7 @@ import org.clusterarium.app.keys.WorkerPool;
 import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.MoveAnswer;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -106,8 +106,7 @@ public final class DataRestore {
                         missing = missing();
                     }
                     if (missing.isPresent() && changed(cluster.owners()).isEmpty()) {
-                        throw new RefusedException(
-                                missing.get().what(), missing.get().facts().toArray());
+                        throw new RefusedException(missing.get());
                     }
                     if (missing.isEmpty()) {
                         return true;
@@ -162,7 +161,7 @@ public final class DataRestore {
         Reason why = isRefusal ? Reason.of(PlanObstacle.TARGET_SAYS, trouble) : trouble;
         boolean mayPass = !isRefusal || passes(trouble.text());
         if (!mayPass || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
-            throw new RefusedException(why.what(), why.facts().toArray());
+            throw new RefusedException(why);
         }
         awaited = Optional.of(why);
         progressed.run();
@@ -172,7 +171,9 @@ public final class DataRestore {
     private static boolean passes(String trouble) {
         String code = new NodeReply.Failure(trouble).code();
         // what has no code comes from this computer: the connection broke
-        return !code.matches("[A-Z]+") || MoveAnswer.PASSING.contains(code) || MOVED.contains(code);
+        return !code.matches("[A-Z]+")
+                || MigrateCommand.Outcome.of(new NodeReply.Failure(trouble)) == MigrateCommand.Outcome.TRY_AGAIN
+                || MOVED.contains(code);
     }
 
     private static void pause() throws IOException {

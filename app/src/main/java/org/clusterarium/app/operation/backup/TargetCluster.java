@@ -4,18 +4,18 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.move.SlotKeys;
+import org.clusterarium.app.operation.ServerQuery;
+import org.clusterarium.app.operation.SlotKeys;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -41,25 +41,17 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
      */
     record Owner(NodeId node, NodeAddress address, String runId) {}
 
-    private List<NodeReply> askEach(Collection<NodeAddress> some, NodeCommand command) {
-        List<CompletableFuture<NodeReply>> replies = some.stream()
-                .map(node -> gateway.send(node, command).toCompletableFuture())
-                .toList();
-        return replies.stream().map(CompletableFuture::join).toList();
-    }
-
     /**
      * Who owns each slot now.
      *
      * @throws RefusedException if a slot has no owner that answers
      */
     Owner[] owners() {
-        List<NodeView> views = NodeStep.views(askEach(nodes, NodeStep.VIEW));
+        List<NodeView> views = ServerQuery.views(ServerQuery.askEach(gateway, nodes.stream(), ServerQuery.VIEW));
         List<ClusterNode> masters = MergedView.of(views).masters().stream()
                 .filter(master -> master.isUsable() && !master.slots().isEmpty())
                 .toList();
-        List<NodeReply> told =
-                askEach(masters.stream().map(ClusterNode::address).toList(), SERVER);
+        List<NodeReply> told = ServerQuery.askEach(gateway, masters.stream().map(ClusterNode::address), SERVER);
         Owner[] owners = new Owner[HashSlot.COUNT];
         SlotSet missing = SlotSet.ALL;
         for (int i = 0; i < masters.size(); i++) {
@@ -87,18 +79,14 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
      */
     public void requireEmpty() {
         List<Owner> masters = Stream.of(owners()).distinct().toList();
-        List<NodeReply> replies = askEach(masters.stream().map(Owner::address).toList(), KEYSPACE);
+        List<NodeReply> replies = ServerQuery.askEach(gateway, masters.stream().map(Owner::address), KEYSPACE);
         for (int i = 0; i < replies.size(); i++) {
             NodeId node = masters.get(i).node();
             NodeReply reply = replies.get(i);
             if (reply.text().isEmpty()) {
                 throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(reply));
             }
-            String keyspace = reply.text().orElseThrow();
-            long keys = 0;
-            for (long some : InfoReply.parse(keyspace).keysByDatabase().values()) {
-                keys += some;
-            }
+            long keys = NodeInfo.parse(reply.text().orElseThrow()).keys();
             if (keys > 0) {
                 throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, node, keys);
             }
@@ -111,7 +99,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         for (String code : libraries) {
             NodeCommand load = NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code);
             List<NodeReply> replies =
-                    askEach(masters.stream().map(Owner::address).toList(), load);
+                    ServerQuery.askEach(gateway, masters.stream().map(Owner::address), load);
             for (int i = 0; i < replies.size(); i++) {
                 if (!replies.get(i).answered()) {
                     throw new RefusedException(

@@ -13,11 +13,12 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.KeyWeights;
+import org.clusterarium.app.operation.KeyWeights.ScanPace;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.move.KeyWeights;
-import org.clusterarium.app.operation.move.ScanPace;
+import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -51,17 +52,16 @@ public final class MoveRisks {
     /** The same where there are several databases. */
     private static final long WAITING_MILLIS_OF_MORE_DATABASES = 5;
 
-    private final OperationContext context;
+    private final StepContext context;
     private final Plan plan;
     private final ServerCapabilities capabilities;
-    private final NodeRoutes routes;
+
     private final List<Risk> risks = new ArrayList<>();
 
-    private MoveRisks(OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
+    private MoveRisks(StepContext context) {
         this.context = context;
-        this.plan = plan;
-        this.capabilities = capabilities;
-        this.routes = new NodeRoutes(now, plan.nodes(), context.secrets());
+        this.plan = context.plan();
+        this.capabilities = context.capabilities();
     }
 
     /**
@@ -71,8 +71,7 @@ public final class MoveRisks {
      * @throws IllegalStateException if a server could not take what it would get
      */
     public static MoveContents of(OperationContext context, Plan plan, ClusterTopology now, SurveyProgress progress) {
-        return new MoveRisks(context, plan, now, ServerCapabilities.ask(context, plan, plan.steps(), now))
-                .find(now, progress);
+        return new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT)).find(now, progress);
     }
 
     /**
@@ -80,10 +79,10 @@ public final class MoveRisks {
      *
      * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
      */
-    public static void requireNoStall(
-            OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
-        MoveRisks look = new MoveRisks(context, plan, now, capabilities);
-        ScanPace pace = ScanPace.of(Long.MAX_VALUE, SurveyProgress.NONE, 0);
+    static void requireNoStall(StepContext context) {
+        MoveRisks look = new MoveRisks(context);
+        ServerCapabilities capabilities = context.capabilities();
+        ScanPace pace = new ScanPace(Long.MAX_VALUE, SurveyProgress.NONE, 0);
         look.weigh(look.slots(move -> look.isByUs(move) && capabilities.mayStall(move.source())), Long.MAX_VALUE, pace)
                 .forEach((source, found) -> found.stalling(capabilities.nodeTimeoutMillis(source))
                         .ifPresent(key -> {
@@ -92,24 +91,23 @@ public final class MoveRisks {
     }
 
     /**
-     * The same for targets. Looks at keys only where a target has no room for all that its sources hold.
+     * The same for targets.
      *
+     * @param narrow targets that have no room for all that their sources hold
      * @throws IllegalStateException naming a target that has no room for what the slots hold
      */
-    public static void requireRoom(
-            OperationContext context, Plan plan, ClusterTopology now, ServerCapabilities capabilities) {
-        MoveRisks look = new MoveRisks(context, plan, now, capabilities);
-        Set<NodeId> narrow = capabilities.targetsThatMayFill(plan);
+    static void requireRoom(StepContext context, Set<NodeId> narrow) {
+        MoveRisks look = new MoveRisks(context);
         Map<NodeId, SlotSet> slots = look.slots(move -> narrow.contains(move.target()));
-        ScanPace pace = ScanPace.of(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
+        ScanPace pace = new ScanPace(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
         Map<NodeId, KeyWeights.Found> found = new TreeMap<>();
         slots.forEach(
                 (source, moved) -> found.putAll(look.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
         SlotLoad bytes = load(found.values(), KeyWeights.Found::bytes);
         for (NodeId target : narrow) {
-            capabilities.requireRoom(
+            look.capabilities.requireRoom(
                     target,
-                    plan.moves().stream()
+                    look.plan.moves().stream()
                             .filter(move -> move.target().equals(target))
                             .mapToLong(move -> bytes.sum(move.slots()))
                             .sum());
@@ -138,10 +136,10 @@ public final class MoveRisks {
                 .distinct()
                 .forEach(risks::add);
         waiting(now).ifPresent(risks::add);
-        RelayRights.missing(context, plan, now, capabilities).ifPresent(grant -> risks.add(new Risk.SlowerWay(grant)));
+        Rights.slowerWay(context).ifPresent(risks::add);
         Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
-        ScanPace pace = ScanPace.of(KEYS_PER_SECOND, progress, all.size());
+        ScanPace pace = new ScanPace(KEYS_PER_SECOND, progress, all.size());
         Map<NodeId, CompletableFuture<KeyWeights.Found>> asked = new TreeMap<>();
         all.forEach((source, slots) -> {
             long most = !byUs.containsKey(source)
@@ -219,7 +217,7 @@ public final class MoveRisks {
 
     private CompletableFuture<KeyWeights.Found> weigh(NodeId source, SlotSet slots, long mostKeys, ScanPace pace) {
         return new KeyWeights(context.gateway(), capabilities.databases(), pace)
-                .at(routes.addressOf(source), slots, mostKeys)
+                .at(context.routes().addressOf(source), slots, mostKeys)
                 .toCompletableFuture();
     }
 

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.clusterarium.app.operation.step.RequiredRights.Need;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -31,18 +31,6 @@ final class NodeRights {
     private final Set<String> untold = new TreeSet<>();
     private String user;
     private boolean hasSelectors;
-
-    /**
-     * What is needed at a node.
-     *
-     * @param rights in the words of ACL rules, such as {@code cluster|setslot}
-     * @param databases in which commands on data are sent
-     */
-    record Need(SortedSet<String> rights, SortedSet<Integer> databases) {
-        Need() {
-            this(new TreeSet<>(), new TreeSet<>());
-        }
-    }
 
     /**
      * What the node says.

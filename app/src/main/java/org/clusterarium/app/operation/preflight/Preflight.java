@@ -6,6 +6,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.backup.TargetCluster;
+import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
@@ -21,6 +25,7 @@ import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -41,6 +46,43 @@ public final class Preflight {
         if (!repairs && plan.steps().stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
             requireWhole(views);
         }
+    }
+
+    /**
+     * Asks the servers whether the plan can be carried out without harm that a person has not accepted. Blocks.
+     *
+     * @return what the steps work with
+     * @throws RefusedException if this user lacks rights, a server could not take what it would get, or a key would do harm on its way
+     */
+    public static StepContext askServers(
+            OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
+        if (!now.has(Capability.BUS)) {
+            SentinelGuard.require(servers.gateway(), plan, now);
+        }
+        if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
+                && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
+            SentinelGuard.requireNothingForgotten(servers.gateway(), plan);
+        }
+        StepContext context = StepContext.ask(servers, plan, now, options);
+        Rights.require(context, plan.steps());
+        if (plan.kind() == PlanKind.RESTORE) {
+            new TargetCluster(
+                            servers.gateway(),
+                            now.nodes().stream()
+                                    .filter(ClusterNode::isUsable)
+                                    .map(ClusterNode::address)
+                                    .toList())
+                    .requireEmpty();
+        }
+        Set<NodeId> narrow = context.capabilities().targetsThatMayFill(plan);
+        if (!narrow.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
+            MoveRisks.requireRoom(context, narrow);
+        }
+        boolean mayStall = plan.moves().stream().map(SlotMove::source).anyMatch(context.capabilities()::mayStall);
+        if (mayStall && !options.accepted().contains(PlanObstacle.KEY_STALLS)) {
+            MoveRisks.requireNoStall(context);
+        }
+        return context;
     }
 
     private static void requireFresh(Plan plan, ClusterTopology now) {

@@ -3,31 +3,54 @@ package org.clusterarium.app.operation.preflight;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.clusterarium.app.operation.NodeRoutes;
+import java.util.stream.Stream;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.step.RequiredRights;
+import org.clusterarium.app.operation.step.RequiredRights.Need;
+import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.MoveOptions;
-import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Whether the servers' ACL lets this user carry steps out: asked before the first one, so that nothing is left half done. Blocks. */
 public final class Rights {
+    /** With these, slots with few keys take a quicker way: see {@link SlotRelay}. */
+    private static final List<String> FOR_RELAY = List.of(
+            "asking",
+            "cluster|countkeysinslot",
+            "cluster|getkeysinslot",
+            "cluster|setslot",
+            "command|info",
+            "del",
+            "dump",
+            "eval",
+            "exec",
+            "exists",
+            "info",
+            "mget",
+            "multi",
+            "pttl",
+            "restore-asking",
+            "unwatch",
+            "watch");
+
     private Rights() {}
 
     /**
@@ -36,29 +59,20 @@ public final class Rights {
      * @throws IllegalStateException naming what is missing, and where
      */
     public static void require(OperationContext context, Plan plan, ClusterTopology now) {
-        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
-        require(context, plan, plan.steps(), now, capabilities, RunnerOptions.DEFAULT.move());
+        require(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT), plan.steps());
     }
 
     /**
      * Servers that cannot tell (before 7.0), or may not tell this user, are trusted.
      *
      * @param steps of the plan that are to be carried out
-     * @param how slots will be moved
      * @throws IllegalStateException naming what is missing, and where
      */
-    public static void require(
-            OperationContext context,
-            Plan plan,
-            List<PlanStep> steps,
-            ClusterTopology now,
-            ServerCapabilities capabilities,
-            MoveOptions how) {
-        NodeRoutes routes = new NodeRoutes(now, plan.nodes(), context.secrets());
-        StepRights rights = new StepRights(routes, now, capabilities, how, server -> isClustered(context, server));
-        steps.forEach(rights::add);
-        require(context.gateway(), context.secrets(), rights.needed());
-        SentinelRights.require(context.gateway(), steps, now);
+    public static void require(StepContext context, List<PlanStep> steps) {
+        require(context.gateway(), context.servers().secrets(), RequiredRights.of(context, steps));
+        if (steps.stream().anyMatch(PlanStep.OfSentinels.class::isInstance)) {
+            SentinelGuard.requireObedience(context.gateway(), steps, context.now());
+        }
     }
 
     /**
@@ -68,13 +82,12 @@ public final class Rights {
      */
     public static void require(
             ClusterGateway gateway, SecretSupplier secrets, List<NodeAddress> nodes, List<String> rights) {
-        Map<NodeAddress, NodeRights.Need> needed = new LinkedHashMap<>();
-        nodes.forEach(node -> needed.put(node, new NodeRights.Need(new TreeSet<>(rights), new TreeSet<>())));
+        Map<NodeAddress, Need> needed = new LinkedHashMap<>();
+        nodes.forEach(node -> needed.put(node, Need.of(rights)));
         require(gateway, secrets, needed);
     }
 
-    private static void require(
-            ClusterGateway gateway, SecretSupplier secrets, Map<NodeAddress, NodeRights.Need> needed) {
+    private static void require(ClusterGateway gateway, SecretSupplier secrets, Map<NodeAddress, Need> needed) {
         Map<NodeAddress, CompletableFuture<NodeRights.Answer>> answers = new LinkedHashMap<>();
         needed.forEach((node, need) -> answers.put(node, ask(gateway, secrets, node, need)));
         Map<String, Lack> lacks = new LinkedHashMap<>();
@@ -100,9 +113,44 @@ public final class Rights {
         }
     }
 
+    /** The risk of a slower move for want of rights. Empty if no right is missing, or if another reason rules a relay out as well. */
+    public static Optional<Risk> slowerWay(StepContext context) {
+        ServerCapabilities capabilities = context.capabilities();
+        Optional<SlotMove> slow = context.plan().moves().stream()
+                .filter(move -> !capabilities.driver(move).isAtomic() && !capabilities.canRelay(move))
+                .findFirst();
+        if (slow.isEmpty() || capabilities.databases() > 1) {
+            return Optional.empty();
+        }
+        List<NodeAddress> ends = Stream.of(slow.get().source(), slow.get().target())
+                .map(context.routes()::addressOf)
+                .toList();
+        boolean couldDo = ends.stream()
+                .allMatch(end -> context.gateway()
+                        .sendAll(end, List.of(RelaySupport.FIRST_QUESTION, RelaySupport.QUESTIONS.get(0)))
+                        .thenApply(told -> RelaySupport.withstands(told.get(0)) && RelaySupport.isPossible(told.get(1)))
+                        .exceptionally(refused -> false)
+                        .toCompletableFuture()
+                        .join());
+        if (!couldDo) {
+            return Optional.empty();
+        }
+        SecretSupplier secrets = context.servers().secrets();
+        Set<String> lacking = new TreeSet<>();
+        ends.forEach(end -> lacking.addAll(
+                ask(context.gateway(), secrets, end, Need.of(FOR_RELAY)).join().lacking()));
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Risk.SlowerWay(AclRights.grant(login(secrets, ends.getFirst()), lacking, true)));
+    }
+
+    private static String login(SecretSupplier secrets, NodeAddress node) {
+        return secrets.secretFor(node).flatMap(NodeSecret::user).orElse("default");
+    }
+
     private static CompletableFuture<NodeRights.Answer> ask(
-            ClusterGateway gateway, SecretSupplier secrets, NodeAddress node, NodeRights.Need need) {
-        String login = secrets.secretFor(node).flatMap(NodeSecret::user).orElse("default");
+            ClusterGateway gateway, SecretSupplier secrets, NodeAddress node, Need need) {
+        String login = login(secrets, node);
         return NodeRights.ask(gateway, node, login, need)
                 .toCompletableFuture()
                 .exceptionally(silent -> new NodeRights.Answer(login, Set.of(), Set.of(), true));
@@ -124,17 +172,5 @@ public final class Rights {
             String line = AclRights.grant(user, rights, selectors);
             return new RefusedException(PlanObstacle.NO_RIGHTS, line, String.join(", ", nodes));
         }
-    }
-
-    private static boolean isClustered(OperationContext context, NodeAddress server) {
-        return context.gateway()
-                .send(server, NodeCommand.of("INFO", "cluster"))
-                .exceptionally(refused -> new NodeReply.Nothing())
-                .toCompletableFuture()
-                .join()
-                .text()
-                .flatMap(info -> InfoReply.parse(info).text("cluster_enabled"))
-                .filter("1"::equals)
-                .isPresent();
     }
 }

@@ -2,29 +2,36 @@ package org.clusterarium.app.operation.preflight;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.servers.survey.SentinelFinder;
+import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.OrderTrial;
 
 /**
- * Keeps plans from changing the roles of servers behind a Sentinel's back. It would send clients to a server that takes no writes any more, for 20 s and
+ * Checks before a plan where Sentinels watch. Blocks.
+ *
+ * <p>A plan must not change the roles of servers behind a Sentinel's back. It would send clients to a server that takes no writes any more, for 20 s and
  * longer, and then change the roles back or fail over again. A Sentinel shows itself to every server that it watches: it names its connections after itself
  * ({@code sentinel.c}, sentinelSetClientName).
  */
-public final class SentinelGuard {
+final class SentinelGuard {
     private static final NodeCommand CONNECTIONS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
 
     private SentinelGuard() {}
@@ -35,9 +42,9 @@ public final class SentinelGuard {
      *
      * @throws RefusedException naming the Sentinel's host, and what to do instead
      */
-    public static void require(ClusterGateway gateway, Plan plan, ClusterTopology now) {
+    static void require(ClusterGateway gateway, Plan plan, ClusterTopology now) {
         boolean isTheirs = plan.steps().stream().anyMatch(SentinelStep.FailOver.class::isInstance);
-        if (now.has(Capability.BUS) || plan.kind() == PlanKind.UNDO || isTheirs) {
+        if (plan.kind() == PlanKind.UNDO || isTheirs) {
             return;
         }
         Set<NodeId> promoted = new LinkedHashSet<>();
@@ -78,5 +85,48 @@ public final class SentinelGuard {
                 .ifPresent(host -> {
                     throw new RefusedException(obstacle, node, host);
                 });
+    }
+
+    /** @throws RefusedException naming a server that would refuse the orders of the Sentinels, and the rights that they lack */
+    static void requireObedience(ClusterGateway gateway, List<PlanStep> steps, ClusterTopology now) {
+        List<NodeAddress> servers = steps.stream()
+                .flatMap(step -> step instanceof SentinelStep.FailOver failover ? Stream.of(failover) : Stream.empty())
+                .flatMap(failover -> now.nodes().stream()
+                        .filter(node -> node.id().equals(failover.master())
+                                || node.id().equals(failover.replica())
+                                || node.masterId()
+                                        .filter(failover.master()::equals)
+                                        .isPresent()))
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::address)
+                .distinct()
+                .toList();
+        for (Map.Entry<NodeAddress, OrderTrial> asked :
+                SentinelTrials.ask(gateway, servers).entrySet()) {
+            OrderTrial trial = asked.getValue();
+            if (!trial.denied().isEmpty()) {
+                throw new RefusedException(
+                        PlanObstacle.SENTINELS_LACK_RIGHTS, asked.getKey().hostAndPort(), trial.user(), trial.grant());
+            }
+        }
+    }
+
+    /** @throws RefusedException naming servers that the Sentinels would forget, and that may come back as masters */
+    static void requireNothingForgotten(ClusterGateway gateway, Plan plan) {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof SentinelStep.Reset reset) {
+                NodeReply replicas = gateway.ask(reset.sentinel(), NodeCommand.of("SENTINEL", "SLAVES", reset.name()));
+                NodeReply master = gateway.ask(
+                        reset.sentinel(), NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", reset.name()));
+                List<String> lost = SentinelReplyParser.address(master).stream()
+                        .flatMap(present -> SentinelReplyParser.replicas(replicas).stream()
+                                .filter(replica -> replica.mayReturnAsMaster(present)))
+                        .map(replica -> replica.instance().address().hostAndPort())
+                        .toList();
+                if (!lost.isEmpty()) {
+                    throw new RefusedException(PlanObstacle.SERVER_FORGOTTEN, String.join(", ", lost), reset.name());
+                }
+            }
+        }
     }
 }

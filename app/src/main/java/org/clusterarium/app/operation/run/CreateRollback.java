@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.run;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -28,17 +28,10 @@ public final class CreateRollback {
     public boolean reset() {
         List<NodeAddress> nodes =
                 plan.nodes().stream().map(PlannedNode::address).toList();
-        boolean areEmpty = ask(nodes, NodeCommand.of("DBSIZE")).stream()
+        boolean areEmpty = ServerQuery.askEach(gateway, nodes.stream(), NodeCommand.of("DBSIZE")).stream()
                 .allMatch(reply -> reply instanceof NodeReply.Whole keys && keys.value() == 0);
         return areEmpty
-                && ask(nodes, NodeCommand.of("CLUSTER", "RESET", "SOFT")).stream()
+                && ServerQuery.askEach(gateway, nodes.stream(), NodeCommand.of("CLUSTER", "RESET", "SOFT")).stream()
                         .allMatch(NodeReply::isOk);
-    }
-
-    private List<NodeReply> ask(List<NodeAddress> nodes, NodeCommand command) {
-        List<CompletableFuture<NodeReply>> replies = nodes.stream()
-                .map(node -> gateway.send(node, command).toCompletableFuture())
-                .toList();
-        return replies.stream().map(CompletableFuture::join).toList();
     }
 }

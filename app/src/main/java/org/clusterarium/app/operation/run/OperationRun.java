@@ -2,6 +2,8 @@ package org.clusterarium.app.operation.run;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,15 +11,13 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.backup.TargetCluster;
-import org.clusterarium.app.operation.preflight.MoveRisks;
-import org.clusterarium.app.operation.preflight.RelayRights;
+import org.clusterarium.app.operation.preflight.Preflight;
 import org.clusterarium.app.operation.preflight.Rights;
-import org.clusterarium.app.operation.preflight.SentinelGuard;
-import org.clusterarium.app.operation.preflight.SentinelRights;
 import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -30,14 +30,10 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,14 +50,16 @@ public final class OperationRun implements AutoCloseable {
     private volatile OperationPace pace;
     private volatile boolean stopWanted;
     private volatile String problem = "";
-    private final UnfinishedWork remains;
 
-    /** Of the first leg, which follows at once. */
+    /** Moves that the servers did not let go when they were asked to. */
+    private List<Reason> stillRunning = List.of();
+
+    /** Of the first attempt, which follows at once. */
     private volatile @Nullable ServerCapabilities justAsked;
 
     private Optional<Risk> slowerWay = Optional.empty();
 
-    /** The steps of the last leg by their numbers, with the nodes that took part in them. */
+    /** The steps of the last attempt by their numbers, with the nodes that took part in them. */
     private Map<Integer, PlanStep> carriedOut = Map.of();
 
     private OperationRun(
@@ -77,7 +75,6 @@ public final class OperationRun implements AutoCloseable {
         this.options = options;
         this.pace = pace;
         this.progress = new RunProgress(this::state, listener);
-        this.remains = new UnfinishedWork(context, this::state);
     }
 
     /**
@@ -96,30 +93,13 @@ public final class OperationRun implements AutoCloseable {
             OperationPace pace,
             OperationListener listener)
             throws IOException {
-        SentinelGuard.require(context.gateway(), plan, now);
-        if (!options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
-            SentinelRights.requireNothingForgotten(context.gateway(), plan);
-        }
-        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
-        Rights.require(context, plan, plan.steps(), now, capabilities, options.move());
-        if (plan.kind() == PlanKind.RESTORE) {
-            List<NodeAddress> members = now.nodes().stream()
-                    .filter(ClusterNode::isUsable)
-                    .map(ClusterNode::address)
-                    .toList();
-            new TargetCluster(context.gateway(), members).requireEmpty();
-        }
-        if (!options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
-            MoveRisks.requireRoom(context, plan, now, capabilities);
-        }
-        if (!options.accepted().contains(PlanObstacle.KEY_STALLS)) {
-            MoveRisks.requireNoStall(context, plan, now, capabilities);
-        }
+        StepContext asked = Preflight.askServers(context, plan, now, options);
+        ServerCapabilities capabilities = asked.capabilities();
         Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
         OperationRun run = new OperationRun(
                 context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
         run.justAsked = capabilities;
-        run.slowerWay = RelayRights.missing(context, plan, now, capabilities).map(Risk.SlowerWay::new);
+        run.slowerWay = Rights.slowerWay(asked);
         return run;
     }
 
@@ -200,7 +180,7 @@ public final class OperationRun implements AutoCloseable {
         return attempt(views).run();
     }
 
-    /** The first leg. */
+    /** The first attempt. */
     Attempt attempt(ClusterTopology now) {
         stopWanted = false;
         progress.startsAnew();
@@ -208,21 +188,22 @@ public final class OperationRun implements AutoCloseable {
                 .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
         ServerCapabilities known = justAsked;
         justAsked = null;
+        Plan plan = state.operation().plan();
         return attempt(
-                now,
-                known == null ? capabilities(state.operation().plan().steps(), now) : known,
-                options,
+                known == null
+                        ? StepContext.ask(context, plan, now, options)
+                        : new StepContext(context, plan, now, known, options),
                 OperationRunner::run);
     }
 
-    /** The leg after a stop. */
+    /** The attempt after a stop. */
     Attempt attempt(List<NodeView> views) {
         stopWanted = false;
         progress.startsAnew();
-        return nextLeg(views);
+        return nextAttempt(views);
     }
 
-    private Attempt nextLeg(List<NodeView> views) {
+    private Attempt nextAttempt(List<NodeView> views) {
         Recovery recovery = recovery(views);
         carriedOut = recovery.steps().stream()
                 .collect(Collectors.toMap(advice -> advice.step().number(), StepAdvice::resumeAs));
@@ -231,10 +212,15 @@ public final class OperationRun implements AutoCloseable {
                 .map(StepAdvice::resumeAs)
                 .toList();
         ClusterTopology now = MergedView.of(views);
-        ServerCapabilities capabilities = capabilities(steps, now);
-        RunnerOptions ofLeg = remains.goingOn(options, now);
-        Rights.require(context, state.operation().plan(), steps, now, capabilities, ofLeg.move());
-        return attempt(now, capabilities, ofLeg, one -> one.resume(recovery));
+        Plan plan = state.operation().plan();
+        StepContext next = new StepContext(
+                context,
+                plan,
+                now,
+                ServerCapabilities.ask(context, plan, steps, now),
+                unfinished(now).goingOn(options));
+        Rights.require(next, steps);
+        return attempt(next, one -> one.resume(recovery));
     }
 
     /** What each step needs now, and the way back. */
@@ -250,13 +236,15 @@ public final class OperationRun implements AutoCloseable {
     public OperationRun wayBack(
             OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener ofWayBack)
             throws IOException {
-        remains.requireNoneRunning();
+        if (!stillRunning.isEmpty()) {
+            throw Recovery.noWayBack(stillRunning.getFirst());
+        }
         OperationRun back = begin(
                 context,
                 journals.insteadOf(journal.path()),
                 recovery.wayBack(),
                 now,
-                remains.goingOn(options, now),
+                unfinished(now).goingOn(options),
                 pace,
                 ofWayBack);
         try {
@@ -273,13 +261,12 @@ public final class OperationRun implements AutoCloseable {
         OperationState go(OperationRunner one) throws IOException;
     }
 
-    private ServerCapabilities capabilities(List<PlanStep> steps, ClusterTopology now) {
-        return ServerCapabilities.ask(context, state.operation().plan(), steps, now);
+    private UnfinishedWork unfinished(ClusterTopology now) {
+        return new UnfinishedWork(context.gateway(), state, now);
     }
 
-    private Attempt attempt(ClusterTopology now, ServerCapabilities capabilities, RunnerOptions ofLeg, Go go) {
-        OperationRunner one =
-                new OperationRunner(context, journal, state, now, capabilities, capabilities.adapt(ofLeg), progress);
+    private Attempt attempt(StepContext steps, Go go) {
+        OperationRunner one = new OperationRunner(steps, journal, state, progress);
         one.pace(pace);
         progress.begins();
         runner = one;
@@ -295,7 +282,7 @@ public final class OperationRun implements AutoCloseable {
                 progress.ends();
                 runner = null;
             }
-            return state.phase() == OperationPhase.FAILED ? afterFailover(now, capabilities) : state;
+            return state.phase() == OperationPhase.FAILED ? afterFailover(steps.now(), steps.capabilities()) : state;
         };
     }
 
@@ -308,10 +295,10 @@ public final class OperationRun implements AutoCloseable {
             return state;
         }
         progress.goesOn();
-        return nextLeg(views.get()).run();
+        return nextAttempt(views.get()).run();
     }
 
-    /** Asks for a stop at the next safe point, also while a leg is being prepared. */
+    /** Asks for a stop at the next safe point, also while an attempt is being prepared. */
     public void pause() {
         stopWanted = true;
         OperationRunner one = runner;
@@ -344,7 +331,8 @@ public final class OperationRun implements AutoCloseable {
      * @throws IOException if the journal cannot be written
      */
     public List<Reason> leave(List<NodeView> views) throws IOException {
-        List<Reason> left = remains.removeCopies(MergedView.of(views));
+        List<Reason> left = new ArrayList<>(stillRunning);
+        left.addAll(unfinished(MergedView.of(views)).removeCopies());
         cancel();
         return left;
     }
@@ -356,7 +344,11 @@ public final class OperationRun implements AutoCloseable {
      * @return how the nodes see the cluster then
      */
     public List<NodeView> settle(List<NodeView> views) {
-        return remains.endTasks(views);
+        UnfinishedWork work = unfinished(MergedView.of(views));
+        Collection<AtomicMove> running = work.runningMoves();
+        stillRunning = work.cancel(running);
+        // slots may have moved until then
+        return running.isEmpty() ? views : work.views();
     }
 
     /** A person has done with the host that was handed over. */

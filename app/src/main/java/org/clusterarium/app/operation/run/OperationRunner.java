@@ -2,24 +2,17 @@ package org.clusterarium.app.operation.run;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
-import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.StepWork;
-import org.clusterarium.app.operation.move.MigrateQueues;
-import org.clusterarium.app.operation.step.Dialect;
-import org.clusterarium.app.operation.step.StepFactory;
+import org.clusterarium.app.operation.step.Step;
+import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -28,12 +21,10 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationRunner {
     private final JournalFile journal;
-    private final RunnerOptions options;
+
     private final OperationListener listener;
-    private final StepFactory steps;
-    private final StepTime time;
+    private final StepContext context;
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
-    private final Map<Integer, StepWork> running = new TreeMap<>();
-    private final MigrateQueues lanes;
+    private final Map<Integer, Step> running = new TreeMap<>();
+
     private final int allSlots;
-    private final boolean copies;
+
     private OperationState state;
     /** As it was when steps were last looked for that may begin. */
     private @Nullable OperationState searched;
@@ -78,33 +68,19 @@ public final class OperationRunner {
             ClusterTopology now,
             RunnerOptions options,
             OperationListener listener) {
-        this(context, journal, state, now, ServerCapabilities.LEAST, options, listener);
+        this(
+                new StepContext(context, state.operation().plan(), now, ServerCapabilities.LEAST, options),
+                journal,
+                state,
+                listener);
     }
 
-    /** @param capabilities by which slots are moved */
-    OperationRunner(
-            OperationContext context,
-            JournalFile journal,
-            OperationState state,
-            ClusterTopology now,
-            ServerCapabilities capabilities,
-            RunnerOptions options,
-            OperationListener listener) {
-        Plan plan = state.operation().plan();
-        this.allSlots = plan.movedSlots().size();
+    OperationRunner(StepContext context, JournalFile journal, OperationState state, OperationListener listener) {
+        this.context = context;
+        this.allSlots = context.plan().movedSlots().size();
         this.journal = journal;
         this.state = state;
-        this.options = options;
         this.listener = listener;
-        this.time = context.time();
-        NodeRoutes routes = capabilities.routes(now, plan, context.secrets());
-        this.lanes = new MigrateQueues(context.gateway(), routes, options, inbox::add);
-        this.copies = capabilities.canRelay();
-        this.steps = new StepFactory(
-                new StepContext(context, routes, capabilities, options, lanes.throttle(), inbox::add),
-                Dialect.of(now.shape()),
-                lanes,
-                state.operation());
     }
 
     /**
@@ -114,7 +90,7 @@ public final class OperationRunner {
      * @throws IOException if the journal cannot be written; what was under way has come to a safe point
      */
     public OperationState run() throws IOException {
-        if (copies && !state.copies()) {
+        if (context.capabilities().canRelay() && !state.copies()) {
             note(new OperationEvent.Copying());
         }
         startReady();
@@ -174,13 +150,13 @@ public final class OperationRunner {
 
     /** A person has done with the host that was handed over. Safe to call from any thread; does nothing when none was. */
     public void proceed() {
-        inbox.add(() -> running.values().forEach(StepWork::proceed));
+        inbox.add(() -> running.values().forEach(Step::proceed));
     }
 
     /** From now on, until another is chosen. Safe to call from any thread. */
     public void pace(OperationPace pace) {
         inbox.add(() -> {
-            lanes.pace(pace);
+            context.throttle().pace(pace, System.nanoTime());
             if (!pace.equals(state.pace())) {
                 note(new OperationEvent.Paced(pace.keysPerSecond()));
             }
@@ -203,7 +179,7 @@ public final class OperationRunner {
     }
 
     private void stopRunning() {
-        running.values().forEach(StepWork::stop);
+        running.values().forEach(Step::stop);
         // a step that waits for a person has sent nothing, so that no answer would wake this thread
         inbox.add(() -> {});
     }
@@ -213,7 +189,7 @@ public final class OperationRunner {
         boolean again = state != searched;
         while (again && unwritable == null) {
             again = false;
-            for (OperationStep step : state.ready(options.lanes())) {
+            for (OperationStep step : state.ready(context.capabilities().concurrency())) {
                 if (!note(new OperationEvent.Begun(step.number()))) {
                     return;
                 }
@@ -229,13 +205,11 @@ public final class OperationRunner {
         searched = state;
     }
 
-    private void start(int number, PlanStep step) {
-        List<NodeId> departed = state.operation().steps().stream()
-                .filter(before -> before.number() < number)
-                .flatMap(before ->
-                        before.step() instanceof PlanStep.Forget forget ? Stream.of(forget.node()) : Stream.empty())
-                .toList();
-        running.put(number, steps.begin(step, departed, state.notes()));
+    private void start(int number, PlanStep planned) {
+        context.follow(state, inbox::add);
+        Step step = Step.of(context, planned);
+        step.begin();
+        running.put(number, step);
     }
 
     /** Empty if recovery has found the step done. */
@@ -252,7 +226,7 @@ public final class OperationRunner {
 
     private void work() throws IOException {
         try {
-            time.next(inbox).run();
+            context.servers().time().next(inbox).run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted", e);
@@ -262,7 +236,7 @@ public final class OperationRunner {
         }
         // numbers, not entries: those of a TreeMap take over others' contents when one is removed
         for (int number : new ArrayList<>(running.keySet())) {
-            StepWork step = Objects.requireNonNull(running.get(number));
+            Step step = Objects.requireNonNull(running.get(number));
             step.send();
             step.takeNotes().forEach(this::note);
             if (step.isFinished()) {
@@ -270,10 +244,10 @@ public final class OperationRunner {
                 finish(number, step);
             }
         }
-        lanes.send();
+        context.sendKeys();
     }
 
-    private void finish(int number, StepWork step) {
+    private void finish(int number, Step step) {
         doneSlots += step.doneSlots();
         partly.merge(number, step.doneSlots(), Integer::sum);
         movedKeys += step.movedKeys();
@@ -296,8 +270,8 @@ public final class OperationRunner {
         boolean waits = false;
         double travelling = 0;
         Optional<Reason> awaited = Optional.empty();
-        for (Map.Entry<Integer, StepWork> one : running.entrySet()) {
-            StepWork step = one.getValue();
+        for (Map.Entry<Integer, Step> one : running.entrySet()) {
+            Step step = one.getValue();
             awaited = awaited.or(step::awaited);
             slots += step.doneSlots();
             byStep.merge(one.getKey(), step.doneSlots(), Integer::sum);
@@ -381,7 +355,7 @@ public final class OperationRunner {
                 return count.moved();
             }
 
-            /** The same with what legs before it have moved. */
+            /** The same with what attempts before it have moved. */
             Progress after(Progress earlier) {
                 return new Progress(
                         state,

@@ -15,8 +15,8 @@ import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an operation has come: adds up what its runners tell, one after the other. A leg is the work of one runner. {@link #at} may be called from
- * any thread, all else only by the code that prepares or runs a leg.
+ * How far an operation has come: adds up what its runners tell, one after the other. An attempt is the work of one runner. {@link #at} may be called from
+ * any thread, all else only by the code that prepares or runs an attempt.
  */
 final class RunProgress implements OperationListener {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -24,47 +24,47 @@ final class RunProgress implements OperationListener {
     private final Supplier<OperationState> state;
     private final OperationListener listener;
     private volatile @Nullable Progress latest;
-    /** Of the legs before the last one that began by themselves. */
+    /** Of the attempts before the last one that began by themselves. */
     private @Nullable Progress earlier;
 
-    /** What was known when the last leg began. */
+    /** What was known when the last attempt began. */
     private @Nullable Progress first;
 
     private volatile boolean runs;
     private volatile long runningSinceNanos;
     private volatile Past past = new Past(0, 0);
 
-    /** What the legs before have taken and moved. */
+    /** What the attempts before have taken and moved. */
     private record Past(long nanos, long keys) {}
 
     /**
-     * @param state of the operation while no leg runs
-     * @param listener hears of all legs that follow each other by themselves as of one
+     * @param state of the operation while no attempt runs
+     * @param listener hears of all attempts that follow each other by themselves as of one
      */
     RunProgress(Supplier<OperationState> state, OperationListener listener) {
         this.state = state;
         this.listener = listener;
     }
 
-    /** The next leg is one that a person has asked for. */
+    /** The next attempt is one that a person has asked for. */
     void startsAnew() {
         earlier = null;
     }
 
-    /** The next leg goes on with the last one by itself. */
+    /** The next attempt goes on with the last one by itself. */
     void goesOn() {
         Progress last = latest;
         earlier = last == null ? null : toTell(last);
     }
 
-    /** A leg begins. */
+    /** An attempt begins. */
     void begins() {
         first = latest;
         runningSinceNanos = System.nanoTime();
         runs = true;
     }
 
-    /** The leg is over, and the operation has its new state. */
+    /** The attempt is over, and the operation has its new state. */
     void ends() {
         Progress last = latest;
         long keys = last == null || last == first ? 0 : last.keys();
@@ -78,7 +78,7 @@ final class RunProgress implements OperationListener {
         listener.progressed(toTell(progress));
     }
 
-    /** Tells what is waited for between two legs; empty for nothing any more. */
+    /** Tells what is waited for between two attempts; empty for nothing any more. */
     void awaits(Optional<Reason> awaited) {
         Progress last = latest;
         if (last != null && !last.awaited().equals(awaited)) {
@@ -99,7 +99,7 @@ final class RunProgress implements OperationListener {
     OperationProgress at(OperationPace pace, String problem) {
         Progress last = latest;
         boolean isRunning = runs;
-        // only now: a leg that is over has left its state
+        // only now: an attempt that is over has left its state
         OperationState now = state.get();
         long runsForNanos = isRunning ? System.nanoTime() - runningSinceNanos : 0;
         long elapsed = TimeUnit.NANOSECONDS.toMillis(past.nanos() + runsForNanos);

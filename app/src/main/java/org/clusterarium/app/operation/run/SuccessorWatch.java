@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.OperationState;
@@ -58,7 +59,7 @@ record SuccessorWatch(
             while (!isStopWanted.getAsBoolean()
                     && System.nanoTime() - began < TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
                 List<NodeView> views =
-                        FreshViews.of(gateway, members(state.operation().plan()));
+                        ServerQuery.views(gateway, members(state.operation().plan()));
                 Optional<Succession> succession =
                         views.isEmpty() ? Optional.empty() : Succession.of(state, steps, views);
                 if (succession.isEmpty()) {

@@ -1,23 +1,22 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.SlotCommands;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Light.Question;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.parse.ClusterInfo;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -61,10 +60,17 @@ final class AgreementStep extends NodeStep {
 
     private final List<NodeId> nodes;
     private final List<NodeId> departed;
-    private final Map<NodeId, SlotSet> owners;
-    private final Map<NodeId, NodeId> contacts;
     private final Set<NodeId> fresh;
+
+    /** Who has the moved slots when all is done. */
+    private final Map<NodeId, SlotSet> owners = new TreeMap<>();
+
+    /** The contact of each node: of a newcomer a member, of a member a node that it does not know any more. */
+    private final Map<NodeId, NodeId> contacts = new TreeMap<>();
+
+    /** Dead nodes whose slots may stay without a living owner. */
     private final List<NodeId> givenUp;
+
     private final long began = context().time().nanoTime();
     private long pauseNanos = FIRST_PAUSE_NANOS;
     private long introducedNanos = began - INTRODUCE_AGAIN_NANOS;
@@ -74,30 +80,33 @@ final class AgreementStep extends NodeStep {
     private long refusedNanos;
     private Optional<Reason> missing = Optional.empty();
 
-    /**
-     * @param departed nodes that earlier steps have removed
-     * @param owners of slots that were moved before
-     * @param contacts the contact of each node: of newcomers a member, of members a node that they do not know any more
-     * @param fresh newcomers that no node can have been told to forget
-     * @param givenUp dead nodes whose slots may stay without a living owner
-     */
-    AgreementStep(
-            StepContext context,
-            List<NodeId> departed,
-            Map<NodeId, SlotSet> owners,
-            Map<NodeId, NodeId> contacts,
-            Set<NodeId> fresh,
-            List<NodeId> givenUp) {
+    /** Waits for what the whole plan brings about. */
+    AgreementStep(StepContext context) {
         super(context);
-        this.nodes = context.routes().nodesBut(departed);
-        this.departed = departed;
-        this.owners = owners;
-        this.contacts = contacts;
-        this.fresh = fresh;
+        departed = context.departed();
+        nodes = context.routes().nodesBut(departed);
+        fresh = context.fresh;
+        for (PlanStep step : context.plan().steps()) {
+            if (step instanceof PlanStep.Meet meet) {
+                contacts.put(meet.node(), meet.other());
+            } else if (step instanceof PlanStep.MoveSlots(var move)) {
+                owners.replaceAll((node, slots) -> slots.minus(move.slots()));
+                owners.merge(move.target(), move.slots(), SlotSet::plus);
+            }
+        }
+        // a repair mends what it can, and has told before which nodes it leaves as they are
+        boolean givesUp = context.plan().kind() == PlanKind.FIX || contacts.isEmpty() && owners.isEmpty();
         // removed nodes are looked for, dead or not
-        this.givenUp = givenUp.stream().filter(node -> !departed.contains(node)).toList();
-        this.mayBeRefused = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
-        this.refusedNanos = mayBeRefused ? began : began - LASTING_NANOS;
+        givenUp = context.routes().dead().stream()
+                .filter(node -> givesUp && !departed.contains(node))
+                .toList();
+        mayBeRefused = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
+        refusedNanos = mayBeRefused ? began : began - LASTING_NANOS;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.viewOfAll();
     }
 
     @Override
@@ -111,7 +120,8 @@ final class AgreementStep extends NodeStep {
     }
 
     private void heard(List<NodeReply> told, List<NodeReply> states) {
-        List<NodeView> views = views(told).stream().map(this::withoutGivenUp).toList();
+        List<NodeView> views =
+                ServerQuery.views(told).stream().map(this::withoutGivenUp).toList();
         Agreement agreement = Agreement.of(views, expected(views), departed);
         Optional<Reason> found = agreement.missing().or(() -> notServing(views, states));
         missing = found.or(() -> missing);
@@ -227,10 +237,8 @@ final class AgreementStep extends NodeStep {
         for (ClusterNode master : masters) {
             SlotSet lost = owners.getOrDefault(master.id(), SlotSet.EMPTY).minus(claimed);
             if (!lost.isEmpty()) {
-                List<NodeCommand> commands = new ArrayList<>();
-                lost.stream()
-                        .forEach(slot -> commands.add(
-                                SlotCommands.setSlot(slot, "NODE", master.id().value())));
+                List<NodeCommand> commands =
+                        SlotCommands.setSlots(lost, "NODE", master.id().value());
                 context().gateway().sendAll(addressOf(master.id()), commands);
             }
         }

@@ -2,8 +2,6 @@ package org.clusterarium.app.operation.step;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -28,6 +26,11 @@ final class AwaitClientsStep extends NodeStep {
     AwaitClientsStep(StepContext context, PlanStep.AwaitClients step) {
         super(context);
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "info");
     }
 
     @Override

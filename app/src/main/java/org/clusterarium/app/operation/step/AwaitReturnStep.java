@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -17,15 +16,23 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.AwaitReturn}. */
+/** {@link PlanStep.AwaitReturn}. Outside a cluster only the servers themselves can tell: they answer and have loaded their data. */
 final class AwaitReturnStep extends NodeStep {
     private final List<NodeId> nodes;
     private final List<NodeAddress> everybody;
 
-    AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step, List<NodeId> departed) {
+    AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) {
         super(context);
         nodes = step.nodes();
-        everybody = context.routes().everybodyBut(departed);
+        everybody = context.isCluster() ? context.members() : List.of();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.atEach(nodes, "info");
+        if (context().isCluster()) {
+            rights.viewOfAll();
+        }
     }
 
     @Override
@@ -45,7 +52,9 @@ final class AwaitReturnStep extends NodeStep {
                 return;
             }
             for (int i = 0; i < nodes.size(); i++) {
-                Optional<Reason> missing = missing(nodes.get(i), replies.get(i), views);
+                Optional<Reason> missing = context().isCluster()
+                        ? missing(nodes.get(i), replies.get(i), views)
+                        : notLoaded(nodes.get(i), replies.get(i));
                 if (missing.isPresent()) {
                     laterWithin(LOADING_SECONDS, this::begin, missing.get());
                     return;
@@ -83,5 +92,16 @@ final class AwaitReturnStep extends NodeStep {
         boolean isBack = views.stream()
                 .allMatch(view -> view.node(node).filter(ClusterNode::isUsable).isPresent());
         return isBack ? Optional.empty() : Optional.of(why(PlanObstacle.NOT_BACK, node));
+    }
+
+    /** Empty if the server answers and has loaded its data. */
+    static Optional<Reason> notLoaded(NodeId node, NodeReply info) {
+        boolean isLoading = info.text()
+                .flatMap(text -> InfoReply.parse(text).text("loading"))
+                .filter("1"::equals)
+                .isPresent();
+        return info.text().isPresent() && !isLoading
+                ? Optional.empty()
+                : Optional.of(why(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : said(info)));
     }
 }

@@ -2,49 +2,104 @@ package org.clusterarium.app.operation.step;
 
 import java.io.IOException;
 import java.util.List;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.clusterarium.app.operation.backup.BackupFiles;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.SlotSet;
 
-/**
- * {@link PlanStep.SaveData} and {@link PlanStep.SaveTopology}: a thread of its own writes files of a backup, and the runner hears when it is done.
- */
-final class BackupStep extends NodeStep {
-    private final List<NodeAddress> asked;
-    private final Content content;
-
-    /** @param asked nodes whose views are written */
-    BackupStep(StepContext context, List<NodeAddress> asked, Content content) {
+/** A thread of its own writes files of a backup, and the runner hears when it is done. */
+abstract class BackupStep extends NodeStep {
+    private BackupStep(StepContext context) {
         super(context);
-        this.asked = asked;
-        this.content = content;
     }
 
-    /** What is written. */
     interface Content {
-        void to(BackupFiles files, List<NodeView> views) throws IOException;
+        void to(BackupFiles files) throws IOException;
     }
 
-    @Override
-    public void begin() {
-        nodeViews(
-                asked,
-                views -> Thread.ofVirtual().name("backup").start(() -> {
-                    Runnable end = this::complete;
-                    try {
-                        content.to(new BackupFiles(context().context().backups()), views);
-                    } catch (RefusedException refused) {
-                        end = () -> fail(refused.reason());
-                    } catch (IOException | IllegalStateException | CommandRefusedException e) {
-                        end = () -> fail(why(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage())));
-                    }
-                    context().inbox().execute(end);
-                }));
+    final void write(Content content) {
+        Thread.ofVirtual().name("backup").start(() -> {
+            Runnable end = this::complete;
+            try {
+                content.to(new BackupFiles(context().servers().backups()));
+            } catch (RefusedException refused) {
+                end = () -> fail(refused.reason());
+            } catch (IOException | IllegalStateException | CommandRefusedException e) {
+                end = () -> fail(why(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage())));
+            }
+            context().inbox().execute(end);
+        });
+    }
+
+    /** {@link PlanStep.SaveData}. The file has the id of the master, even if a replica is read. */
+    static final class SaveData extends BackupStep {
+        private final PlanStep.SaveData step;
+
+        SaveData(StepContext context, PlanStep.SaveData step) {
+            super(context);
+            this.step = step;
+        }
+
+        @Override
+        public void needs(RequiredRights rights) {
+            rights.at(step.node(), "sync");
+        }
+
+        @Override
+        public void begin() {
+            write(files -> files.save(
+                    context().servers().data(), addressOf(step.node()), addressOf(step.master()), step.master()));
+        }
+    }
+
+    /** {@link PlanStep.SaveTopology}. */
+    static final class SaveTopology extends BackupStep {
+        SaveTopology(StepContext context) {
+            super(context);
+        }
+
+        @Override
+        public void needs(RequiredRights rights) {
+            rights.viewOfAll();
+        }
+
+        @Override
+        public void begin() {
+            nodeViews(context().members(), views -> write(files -> files.save(unmoved(views))));
+        }
+
+        /** @throws RefusedException if slots have changed hands since the first copy was made, or are on their way: their keys may be in no copy */
+        private ClusterTopology unmoved(List<NodeView> views) {
+            ClusterTopology before = context().before();
+            ClusterTopology now = MergedView.of(views);
+            boolean isOpen =
+                    now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());
+            // a slot that left and came back has given its master a new epoch
+            boolean hasReturned = before.masters().stream()
+                    .filter(master -> !master.slots().isEmpty())
+                    .anyMatch(master -> now.node(master.id())
+                            .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
+                            .isPresent());
+            if (isOpen || hasReturned || !shares(now).equals(shares(before))) {
+                throw new RefusedException(PlanObstacle.BACKUP_TORN);
+            }
+            return now;
+        }
+
+        /** The sets of slots that masters own, without the names of the masters: a failover moves no slots. */
+        private static Set<SlotSet> shares(ClusterTopology topology) {
+            return topology.masters().stream()
+                    .map(ClusterNode::slots)
+                    .filter(slots -> !slots.isEmpty())
+                    .collect(Collectors.toSet());
+        }
     }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -20,6 +19,17 @@ final class ClaimSlotsStep extends SlotTableStep {
 
     ClaimSlotsStep(StepContext context, PlanStep.ClaimSlots step) {
         super(context, step.node(), step.slots());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(
+                node(),
+                "cluster|nodes",
+                "cluster|setslot",
+                "cluster|delslotsrange",
+                "cluster|addslotsrange",
+                "cluster|bumpepoch");
     }
 
     @Override
@@ -48,12 +58,6 @@ final class ClaimSlotsStep extends SlotTableStep {
             return;
         }
         bumped = true;
-        ask(node(), BUMP, reply -> {
-            if (reply.isOk()) {
-                begin();
-            } else {
-                fail(why(PlanObstacle.SETS_NO_EPOCH, node(), said(reply)));
-            }
-        });
+        order(node(), List.of(BUMP), PlanObstacle.SETS_NO_EPOCH, this::begin);
     }
 }

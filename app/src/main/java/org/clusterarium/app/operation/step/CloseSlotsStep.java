@@ -1,7 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -15,6 +14,11 @@ final class CloseSlotsStep extends SlotTableStep {
 
     CloseSlotsStep(StepContext context, PlanStep.CloseSlots step) {
         super(context, step.node(), step.slots());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(node(), "cluster|nodes", "cluster|setslot");
     }
 
     @Override

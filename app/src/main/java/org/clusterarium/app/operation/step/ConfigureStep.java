@@ -1,8 +1,7 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.app.operation.NodeStep;
+import java.util.List;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -17,13 +16,17 @@ final class ConfigureStep extends NodeStep {
     }
 
     @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "config|set");
+    }
+
+    @Override
     public void begin() {
-        ask(step.node(), NodeCommand.of("CONFIG", "SET", step.parameter(), step.value()), reply -> {
-            if (reply.isOk()) {
-                ask(step.node(), ServerRole.REMEMBER, written -> complete());
-            } else {
-                fail(why(PlanObstacle.TAKES_IT_NOT, step.node(), said(reply)));
-            }
-        });
+        NodeCommand set = NodeCommand.of("CONFIG", "SET", step.parameter(), step.value());
+        order(
+                step.node(),
+                List.of(set),
+                PlanObstacle.TAKES_IT_NOT,
+                () -> ask(step.node(), ServerRole.REMEMBER, written -> complete()));
     }
 }

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.clusterarium.app.operation.FunctionLibraries;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
+import org.clusterarium.app.operation.ServerFeatures;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -26,11 +24,16 @@ final class CopyFunctionsStep extends NodeStep {
     }
 
     @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.source(), "function|list").at(step.node(), "function|list", "function|load");
+    }
+
+    @Override
     public void begin() {
         askAll(
                 List.of(
-                        new Question(addressOf(step.source()), FunctionLibraries.QUESTION),
-                        new Question(addressOf(step.node()), FunctionLibraries.QUESTION)),
+                        new Question(addressOf(step.source()), ServerFeatures.LIBRARIES),
+                        new Question(addressOf(step.node()), ServerFeatures.LIBRARIES)),
                 replies -> heard(replies.get(0), replies.get(1)));
     }
 
@@ -41,10 +44,10 @@ final class CopyFunctionsStep extends NodeStep {
             fail(why(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), said(atSource)));
             return;
         }
-        Map<String, String> present = FunctionLibraries.of(atNode);
+        Map<String, String> present = ServerFeatures.libraries(atNode);
         Map<String, String> missing = new TreeMap<>();
         List<String> different = new ArrayList<>();
-        FunctionLibraries.of(atSource).forEach((name, code) -> {
+        ServerFeatures.libraries(atSource).forEach((name, code) -> {
             if (!present.containsKey(name)) {
                 missing.put(name, code);
             } else if (!code.equals(present.get(name))) {

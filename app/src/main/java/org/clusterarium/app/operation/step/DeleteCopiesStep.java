@@ -1,26 +1,29 @@
 package org.clusterarium.app.operation.step;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.move.SameCopies;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.BatchLimits;
+import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 
 /** {@link PlanStep.DeleteCopies}. Each key is deleted only after the owner has told its own value. */
 final class DeleteCopiesStep extends MisplacedKeysStep {
-    private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
 
     private final PlanStep.DeleteCopies step;
 
     DeleteCopiesStep(StepContext context, PlanStep.DeleteCopies step) {
         super(context, step.node(), step.owner(), step.slots());
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|setslot", "cluster|getkeysinslot", "asking", "dump", "del")
+                .allDatabases(step.node());
+        rights.at(step.owner(), "dump").allDatabases(step.owner());
     }
 
     @Override
@@ -40,7 +43,7 @@ final class DeleteCopiesStep extends MisplacedKeysStep {
                 }
                 if (isThere && (step.differing() || SameCopies.areSame(lying.get(i), owned.get(i)))) {
                     orders.add(ASKING);
-                    orders.add(NodeCommand.ofBytes(List.of(DELETE, keys.get(i))));
+                    orders.add(NodeCommand.ofKey("DEL", keys.get(i)));
                 } else {
                     stays(keys.get(i));
                 }
@@ -51,8 +54,7 @@ final class DeleteCopiesStep extends MisplacedKeysStep {
 
     private void delete(List<NodeCommand> orders) {
         askIn(place().database(), addressOf(step.node()), orders, replies -> {
-            Optional<NodeReply> refusal =
-                    replies.stream().filter(reply -> !reply.isOk()).findFirst();
+            Optional<NodeReply> refusal = refusal(replies);
             if (refusal.isPresent()) {
                 fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(refusal.get())));
             } else {

@@ -1,8 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -14,6 +12,11 @@ import org.clusterarium.model.topology.SlotSet;
 final class DeleteSlotsStep extends SlotTableStep {
     DeleteSlotsStep(StepContext context, PlanStep.DeleteSlots step) {
         super(context, step.node(), step.slots());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(node(), "cluster|nodes", "cluster|countkeysinslot", "cluster|delslotsrange");
     }
 
     @Override
@@ -36,18 +39,16 @@ final class DeleteSlotsStep extends SlotTableStep {
 
     /** Goes on if no database from this one on has a key. */
     private void count(int database, List<NodeCommand> questions, Runnable change) {
-        if (database == context().options().move().databases()) {
+        if (database == context().capabilities().databases()) {
             change.run();
             return;
         }
-        DatabaseCommands.send(context().gateway(), addressOf(node()), database, questions)
-                .exceptionally(unanswered -> List.of(new NodeReply.Nothing()))
-                .thenAccept(counts -> context().inbox().execute(() -> {
-                    if (counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
-                        count(database + 1, questions, change);
-                    } else {
-                        fail(why(PlanObstacle.KEYS_WITHOUT_OWNER, node()));
-                    }
-                }));
+        askIn(database, addressOf(node()), questions, counts -> {
+            if (counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
+                count(database + 1, questions, change);
+            } else {
+                fail(why(PlanObstacle.KEYS_WITHOUT_OWNER, node()));
+            }
+        });
     }
 }

@@ -1,10 +1,8 @@
 package org.clusterarium.app.operation.step;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -22,7 +20,6 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 final class DropCopiesStep extends FileStep {
     private static final int BATCH = 1_000;
-    private static final byte[] EXISTS = "EXISTS".getBytes(StandardCharsets.US_ASCII);
 
     private final PlanStep.DropCopies step;
     private final List<Integer> databases = new ArrayList<>();
@@ -32,6 +29,12 @@ final class DropCopiesStep extends FileStep {
     DropCopiesStep(StepContext context, PlanStep.DropCopies step) {
         super(context);
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "info", "scan", "flushall", "cluster|reset")
+                .atEach(step.masters(), "cluster|nodes", "exists");
     }
 
     @Override
@@ -99,7 +102,7 @@ final class DropCopiesStep extends FileStep {
                     .ifPresentOrElse(
                             owner -> {
                                 sought.add(key);
-                                questions.add(new Question(owner, NodeCommand.ofBytes(List.of(EXISTS, key))));
+                                questions.add(new Question(owner, NodeCommand.ofKey("EXISTS", key)));
                             },
                             () -> note(key));
         }
@@ -148,14 +151,10 @@ final class DropCopiesStep extends FileStep {
 
     private void empty() {
         List<NodeCommand> orders = List.of(NodeCommand.of("FLUSHALL"), NodeCommand.of("CLUSTER", "RESET", "SOFT"));
-        askInTurn(
+        order(
                 step.node(),
                 orders,
-                replies -> replies.stream()
-                        .filter(reply -> !reply.isOk())
-                        .findFirst()
-                        .ifPresentOrElse(
-                                refused -> fail(why(PlanObstacle.NOT_EMPTIED, step.node(), said(refused))),
-                                () -> renewFile(step.node(), false, () -> completeWithFile(step.node()))));
+                PlanObstacle.NOT_EMPTIED,
+                () -> renewFile(step.node(), false, () -> completeWithFile(step.node())));
     }
 }

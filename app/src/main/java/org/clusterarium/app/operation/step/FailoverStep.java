@@ -3,8 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -14,7 +12,6 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.Failover}. A replica that took over some node timeouts ago gets no votes for it again, and its master waits in vain for five seconds. So an
@@ -38,10 +35,18 @@ final class FailoverStep extends NodeStep {
     private boolean isHolding;
     private long heldSince;
 
-    FailoverStep(StepContext context, PlanStep.Failover step, List<NodeId> departed) {
+    FailoverStep(StepContext context, PlanStep.Failover step) {
         super(context);
         this.step = step;
-        everybody = context.routes().everybodyBut(departed);
+        everybody = context.members();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "cluster|failover", "cluster|bumpepoch").viewOfAll();
+        if (isAgreed()) {
+            rights.at(step.master(), "client|pause", "client|unpause");
+        }
     }
 
     @Override

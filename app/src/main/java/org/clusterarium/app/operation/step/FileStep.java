@@ -1,8 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;

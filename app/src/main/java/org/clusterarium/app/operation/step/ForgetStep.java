@@ -3,8 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -37,16 +35,21 @@ final class ForgetStep extends NodeStep {
     }
 
     @Override
+    public void needs(RequiredRights rights) {
+        rights.atEach(by, "cluster|nodes", "cluster|forget");
+    }
+
+    @Override
     public void begin() {
         List<NodeId> asked = by.stream().filter(one -> !told.contains(one)).toList();
         askEach(asked.stream().map(this::addressOf).toList(), command(node), replies -> {
-            String refusal = "";
+            Object refusal = "";
             for (int i = 0; i < replies.size(); i++) {
                 NodeReply reply = replies.get(i);
                 if (reply.isOk() || isUnknown(reply)) {
                     told.add(asked.get(i));
                 } else {
-                    refusal = asked.get(i) + ": " + said(reply);
+                    refusal = why(PlanObstacle.NODE_SAYS, asked.get(i), said(reply));
                 }
             }
             verify(refusal);
@@ -57,7 +60,7 @@ final class ForgetStep extends NodeStep {
         return reply instanceof NodeReply.Failure refused && refused.message().contains("Unknown node");
     }
 
-    private void verify(String refusal) {
+    private void verify(Object refusal) {
         if (told.size() < by.size()) {
             laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.NOT_FORGOTTEN, node, refusal));
             return;

@@ -3,8 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.plan.PlanStep;
@@ -23,14 +21,20 @@ final class HandOverStep extends NodeStep {
     private final List<Noted> notes = new ArrayList<>();
     private boolean isWaiting;
 
-    /** @param earlier what was noted before an interruption: since then a server may have been restarted */
-    HandOverStep(StepContext context, PlanStep.HandOver step, List<Noted> earlier) {
+    HandOverStep(StepContext context, PlanStep.HandOver step) {
         super(context);
+        // since a note from before an interruption, a server may have been restarted
+        List<Noted> earlier = context.notes();
         nodes = step.nodes();
         known = new ArrayList<>(earlier);
         unknown = nodes.stream()
                 .filter(node -> earlier.stream().noneMatch(note -> note.node().equals(node)))
                 .toList();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // a server that tells nothing is handed over all the same
     }
 
     @Override

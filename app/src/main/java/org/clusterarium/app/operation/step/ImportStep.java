@@ -7,24 +7,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.BatchLimits;
-import org.clusterarium.model.operation.BatchSize;
-import org.clusterarium.model.operation.MoveAnswer;
-import org.clusterarium.model.operation.MoveCommands;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,17 +42,17 @@ final class ImportStep extends NodeStep {
     private final boolean replaces;
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
     private String cursor = "0";
-    private BatchSize size = BatchSize.of(BatchLimits.DEFAULT);
+    private BatchSize size = BatchSize.FIRST;
     private int attempts;
     private long moved;
     private long found;
     /** Whether the cluster may have had keys before. */
     private boolean mayClash;
 
-    ImportStep(StepContext context, PlanStep.ImportKeys step, List<NodeId> departed) {
+    ImportStep(StepContext context, PlanStep.ImportKeys step) {
         super(context);
         this.step = step;
-        everybody = context.routes().everybodyBut(departed);
+        everybody = context.members();
         replaces = step.replace() || context.options().move().replace();
     }
 
@@ -69,6 +68,36 @@ final class ImportStep extends NodeStep {
 
     /** Some keys of one owner, as they are sent. */
     private record Batch(NodeId owner, List<byte[]> keys) {}
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.viewOfAll().at(step.source(), "scan", "migrate").database(step.source(), step.database());
+        if (!replaces) {
+            rights.at(step.source(), "dump");
+        }
+        String restore = isSourceClustered() ? "restore-asking" : "restore";
+        for (ClusterNode master : context().now().masters()) {
+            if (!master.slots().isEmpty()) {
+                rights.at(master.id(), "select", restore).database(addressOf(master.id()), step.into());
+                if (!replaces) {
+                    rights.at(master.id(), "dump", "exists");
+                }
+            }
+        }
+    }
+
+    private boolean isSourceClustered() {
+        return context()
+                .gateway()
+                .send(step.source(), NodeCommand.of("INFO", "cluster"))
+                .exceptionally(refused -> new NodeReply.Nothing())
+                .toCompletableFuture()
+                .join()
+                .text()
+                .flatMap(info -> InfoReply.parse(info).text("cluster_enabled"))
+                .filter("1"::equals)
+                .isPresent();
+    }
 
     @Override
     public void begin() {
@@ -181,12 +210,10 @@ final class ImportStep extends NodeStep {
                 .toList();
         List<Batch> batches = batches(keys);
         List<NodeCommand> commands = batches.stream()
-                .map(batch -> {
-                    NodeAddress owner = context().routes().takesKeysAt(batch.owner(), step.source());
-                    List<byte[]> words =
-                            MoveCommands.words(options, context().routes().authentication(owner));
-                    return MoveCommands.migrate(owner, step.into(), size.timeoutMillis(), words, batch.keys());
-                })
+                .map(batch -> context()
+                        .routes()
+                        .migrateTo(batch.owner(), step.source())
+                        .of(batch.keys(), step.into(), size.timeoutMillis(), options))
                 .toList();
         askIn(step.database(), step.source(), commands, replies -> {
             List<byte[]> unsent = new ArrayList<>();
@@ -204,14 +231,14 @@ final class ImportStep extends NodeStep {
                 then.run();
                 return;
             }
-            String words = trouble.get().complaint();
+            Outcome outcome = Outcome.of(trouble.get());
             Reason reason = said(trouble.get());
-            if (words.contains("BUSYKEY")) {
+            if (outcome == Outcome.KEY_EXISTS) {
                 // clients write to the cluster meanwhile
                 mayClash = true;
                 again(() -> bring(unsent, true, then), reason);
             } else if (mayPass(trouble.get())) {
-                size = words.contains("IOERR") ? size.afterTimeout() : size;
+                size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
                 mayClash = true;
                 again(() -> learnOwners(() -> bring(unsent, true, then)), reason);
             } else {
@@ -223,7 +250,7 @@ final class ImportStep extends NodeStep {
     private NodeId ownerOf(byte[] key) {
         NodeId owner = owners[HashSlot.of(key)];
         if (owner == null) {
-            throw new IllegalStateException("nobody owns slot " + HashSlot.of(key));
+            throw new RefusedException(PlanObstacle.NO_OWNER, SlotSet.ofSlots(List.of(HashSlot.of(key))));
         }
         return owner;
     }
@@ -246,12 +273,8 @@ final class ImportStep extends NodeStep {
 
     /** The owner has changed, or is busy, or the answer came late: then the same keys are sent again. */
     private static boolean mayPass(NodeReply trouble) {
-        String reason = trouble.complaint();
-        String plain =
-                reason.startsWith(MoveAnswer.FROM_TARGET) ? reason.substring(MoveAnswer.FROM_TARGET.length()) : reason;
-        String code = new NodeReply.Failure(plain).code();
-        return MoveAnswer.PASSING.contains(code)
-                || List.of("MOVED", "ASK", "IOERR").contains(code);
+        return Outcome.of(trouble) == Outcome.TRY_AGAIN
+                || List.of("MOVED", "ASK", "IOERR").contains(MigrateCommand.errorCode(trouble));
     }
 
     private void again(Runnable next, Reason reason) {

@@ -1,6 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.clusterarium.app.operation.move.SameCopies;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -87,7 +85,7 @@ final class KeyClashes {
                 step.source(),
                 step.database(),
                 some.stream()
-                        .flatMap(key -> questions.stream().map(question -> command(question, key)))
+                        .flatMap(key -> questions.stream().map(question -> NodeCommand.ofKey(question, key)))
                         .toList());
         return askOwners(some, questions)
                 .thenCombine(atSource, (theirs, ours) -> {
@@ -137,7 +135,7 @@ final class KeyClashes {
         List<CompletableFuture<Void>> asked = new ArrayList<>();
         byOwner.forEach((owner, places) -> {
             List<NodeCommand> commands = places.stream()
-                    .flatMap(place -> questions.stream().map(question -> command(question, keys.get(place))))
+                    .flatMap(place -> questions.stream().map(question -> NodeCommand.ofKey(question, keys.get(place))))
                     .toList();
             asked.add(DatabaseCommands.send(gateway, owner, step.into(), commands)
                     .thenAccept(replies -> {
@@ -150,14 +148,5 @@ final class KeyClashes {
                     .toCompletableFuture());
         });
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(done -> answers);
-    }
-
-    private static NodeCommand command(String question, byte[] key) {
-        List<byte[]> words = new ArrayList<>();
-        for (String word : question.split(" ")) {
-            words.add(word.getBytes(StandardCharsets.US_ASCII));
-        }
-        words.add(key);
-        return NodeCommand.ofBytes(words);
     }
 }

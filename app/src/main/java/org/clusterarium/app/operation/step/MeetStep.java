@@ -2,9 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -14,7 +12,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.Meet}. A handshake that is not over within the node timeout is forgotten ({@code cluster.c}, clusterCron), without a word to the node that
@@ -24,16 +21,20 @@ final class MeetStep extends FileStep {
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final PlanStep.Meet step;
-    private final Set<NodeId> fresh;
+
     private long askedNanos;
     private Optional<Membership.Lack> missing = Optional.empty();
     private boolean isAlone;
 
-    /** @param fresh gets the node if it has never been in a cluster */
-    MeetStep(StepContext context, PlanStep.Meet step, Set<NodeId> fresh) {
+    MeetStep(StepContext context, PlanStep.Meet step) {
         super(context);
-        this.fresh = fresh;
+
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|meet").at(step.other(), "cluster|nodes");
     }
 
     @Override
@@ -55,7 +56,7 @@ final class MeetStep extends FileStep {
         if (state.text()
                 .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
                 .isPresent()) {
-            fresh.add(step.node());
+            context().fresh.add(step.node());
         }
         if (isAlone) {
             renewFile(step.node(), true, this::meet);

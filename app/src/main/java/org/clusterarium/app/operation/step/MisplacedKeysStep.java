@@ -1,7 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,16 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.SlotCommands;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
-import org.clusterarium.model.check.Light.Question;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -30,8 +25,6 @@ import org.clusterarium.model.topology.SlotSet;
 abstract class MisplacedKeysStep extends NodeStep {
     /** Without a key done with: word of a new owner may have to come to the node first. */
     static final long PATIENCE_SECONDS = 30;
-
-    private static final byte[] DUMP = "DUMP".getBytes(StandardCharsets.US_ASCII);
 
     private final NodeId node;
     private final NodeId owner;
@@ -47,7 +40,7 @@ abstract class MisplacedKeysStep extends NodeStep {
         this.node = node;
         this.owner = owner;
         this.slots = slots;
-        left.addAll(SlotPlace.in(slots, context.options().move().databases()));
+        left.addAll(SlotPlace.in(slots, context.capabilities().databases()));
     }
 
     /** How many keys to list at once, those that stay aside. */
@@ -78,16 +71,10 @@ abstract class MisplacedKeysStep extends NodeStep {
      * keys go: it has to be told.
      */
     private void mark(SlotSet which, Runnable then, String... state) {
-        NodeAddress address = addressOf(node);
-        List<Question> marks = which.stream()
-                .mapToObj(slot -> new Question(address, SlotCommands.setSlot(slot, state)))
-                .toList();
-        askAll(
-                marks,
-                replies -> replies.stream()
-                        .filter(reply -> !reply.isOk())
-                        .findFirst()
-                        .ifPresentOrElse(this::notMarked, then));
+        askInTurn(
+                node,
+                SlotCommands.setSlots(which, state),
+                replies -> refusal(replies).ifPresentOrElse(this::notMarked, then));
     }
 
     /** The two may just have met. */
@@ -140,9 +127,8 @@ abstract class MisplacedKeysStep extends NodeStep {
      * @param then gets the answers to DUMP of both, in the order of the keys
      */
     final void dumpBoth(List<byte[]> keys, BiConsumer<List<NodeReply>, List<NodeReply>> then) {
-        List<NodeCommand> dumps = keys.stream()
-                .map(key -> NodeCommand.ofBytes(List.of(DUMP, key)))
-                .toList();
+        List<NodeCommand> dumps =
+                keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
         List<NodeCommand> asked =
                 dumps.stream().flatMap(dump -> Stream.of(ASKING, dump)).toList();
         int database = place().database();

@@ -2,16 +2,10 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.move.SameCopies;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.BatchLimits;
-import org.clusterarium.model.operation.BatchSize;
-import org.clusterarium.model.operation.MoveAction;
-import org.clusterarium.model.operation.MoveAnswer;
-import org.clusterarium.model.operation.MoveCommands;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
@@ -19,12 +13,27 @@ import org.clusterarium.model.topology.NodeAddress;
 /** {@link PlanStep.MoveKeys}. A key that the owner has as well goes only if it is the same there. */
 final class MoveKeysStep extends MisplacedKeysStep {
     private final PlanStep.MoveKeys step;
-    private BatchSize size = BatchSize.of(BatchLimits.DEFAULT);
+    private BatchSize size = BatchSize.FIRST;
     private long moved;
 
     MoveKeysStep(StepContext context, PlanStep.MoveKeys step) {
         super(context, step.source(), step.owner(), step.slots());
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // keys that both have are compared, which turns out when the slots are marked already
+        rights.at(
+                        step.source(),
+                        "cluster|nodes",
+                        "cluster|setslot",
+                        "cluster|getkeysinslot",
+                        "migrate",
+                        "asking",
+                        "dump")
+                .allDatabases(step.source());
+        rights.at(step.owner(), "dump").takesKeys(step.owner());
     }
 
     @Override
@@ -43,28 +52,21 @@ final class MoveKeysStep extends MisplacedKeysStep {
     }
 
     private void migrate(List<byte[]> keys, List<String> options) {
-        NodeAddress owner = context().routes().takesKeysAt(step.owner(), addressOf(step.source()));
-        int timeout = size.timeoutMillis();
-        List<byte[]> words = MoveCommands.words(options, context().routes().authentication(owner));
-        SlotPlace place = place();
-        MoveAction action = new MoveAction.MigrateKeys(
-                place.slot(), step.source(), step.owner(), place.database(), keys, !options.isEmpty(), timeout);
-        NodeCommand migrate = MoveCommands.migrate(owner, place.database(), timeout, words, keys);
+        NodeAddress source = addressOf(step.source());
+        int database = place().database();
+        NodeCommand migrate =
+                context().routes().migrateTo(step.owner(), source).of(keys, database, size.timeoutMillis(), options);
         context().throttle().sent(keys.size(), System.nanoTime());
-        askIn(place.database(), addressOf(step.source()), List.of(migrate), replies -> {
-            switch (MoveAnswer.of(action, replies.get(0))) {
-                case MoveAnswer.Busy busy -> compare(keys);
-                case MoveAnswer.Refused refused ->
-                    fail(why(
-                            PlanObstacle.KEYS_STAY,
-                            Integer.toString(place().slot()),
-                            why(PlanObstacle.SAID, refused.message())));
-                case MoveAnswer.TimedOut late -> {
+        askIn(database, source, List.of(migrate), replies -> {
+            NodeReply reply = replies.getFirst();
+            switch (MigrateCommand.Outcome.of(reply)) {
+                case KEY_EXISTS -> compare(keys);
+                case REFUSED -> fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(reply)));
+                case TIMED_OUT -> {
                     size = size.afterTimeout();
                     again(why(PlanObstacle.MOVE_TOO_SLOW));
                 }
-                case MoveAnswer.Later later -> again(why(PlanObstacle.SAID, later.message()));
-                case MoveAnswer.Unknown unknown -> again(why(PlanObstacle.NO_REPLY, unknown.reason()));
+                case TRY_AGAIN, NO_REPLY -> again(said(reply));
                 default -> {
                     moved += keys.size();
                     progressed();

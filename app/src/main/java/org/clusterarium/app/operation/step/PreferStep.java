@@ -2,9 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Objects;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
@@ -26,12 +24,15 @@ final class PreferStep extends NodeStep {
     }
 
     @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "config|set", "config|rewrite");
+    }
+
+    @Override
     public void begin() {
         NodeCommand set = NodeCommand.of("CONFIG", "SET", "replica-priority", Integer.toString(step.priority()));
-        ask(step.replica(), set, reply -> {
-            if (!reply.isOk()) {
-                fail(why(PlanObstacle.TAKES_IT_NOT, step.replica(), said(reply)));
-            } else if (step.isBack()) {
+        order(step.replica(), List.of(set), PlanObstacle.TAKES_IT_NOT, () -> {
+            if (step.isBack()) {
                 // the Sentinels had the other value written into its file; it may have none
                 ask(step.replica(), ServerRole.REMEMBER, written -> complete());
             } else {

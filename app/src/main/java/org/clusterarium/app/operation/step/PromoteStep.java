@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -14,8 +12,8 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.Failover} outside a cluster. A living master hands over by itself (FAILOVER, redis 6.2): it stops writes, waits for the replica
@@ -34,13 +32,13 @@ final class PromoteStep extends NodeStep {
     /** How the master calls the replica: it may see it come from another address than all others. */
     private NodeAddress listed;
 
-    PromoteStep(StepContext context, PlanStep.Failover step, List<NodeId> departed) {
+    PromoteStep(StepContext context, PlanStep.Failover step) {
         super(context);
         this.step = step;
         master = addressOf(step.master());
         replica = addressOf(step.replica());
         listed = replica;
-        List<NodeAddress> others = new ArrayList<>(context.routes().everybodyBut(departed));
+        List<NodeAddress> others = new ArrayList<>(context.members());
         others.remove(master);
         others.remove(replica);
         everybody = new ArrayList<>(List.of(master, replica));
@@ -64,6 +62,20 @@ final class PromoteStep extends NodeStep {
 
         List<NodeAddress> replicas() {
             return all().connectedReplicas();
+        }
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        boolean isAgreed = step.mode() == FailoverMode.ORDERLY;
+        rights.at(isAgreed ? master : replica, isAgreed ? "failover" : "replicaof");
+        for (ClusterNode follower : context().now().replicasOf(step.master())) {
+            if (follower.isUsable()) {
+                rights.at(follower.id(), "info");
+                if (!follower.id().equals(step.replica())) {
+                    rights.at(follower.id(), "replicaof");
+                }
+            }
         }
     }
 

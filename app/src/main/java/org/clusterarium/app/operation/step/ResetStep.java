@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -28,6 +28,11 @@ final class ResetStep extends FileStep {
     ResetStep(StepContext context, PlanStep.Reset step) {
         super(context);
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|reset");
     }
 
     @Override
@@ -67,12 +72,11 @@ final class ResetStep extends FileStep {
     }
 
     private void reset() {
-        ask(step.node(), NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"), reply -> {
-            if (reply.isOk()) {
-                renewFile(step.node(), false, () -> completeWithFile(step.node()));
-            } else {
-                fail(why(PlanObstacle.NOT_RESET, step.node(), said(reply)));
-            }
-        });
+        NodeCommand reset = NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT");
+        order(
+                step.node(),
+                List.of(reset),
+                PlanObstacle.NOT_RESET,
+                () -> renewFile(step.node(), false, () -> completeWithFile(step.node())));
     }
 }

@@ -1,10 +1,7 @@
 package org.clusterarium.app.operation.step;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.operation.backup.DataRestore;
 import org.clusterarium.app.operation.backup.TargetCluster;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -12,20 +9,26 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.Failures;
-import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.RestoreData}: threads of its own send the keys, and the runner hears when it is done. */
 final class RestoreStep extends NodeStep {
     private final PlanStep.RestoreData step;
     private final DataRestore restore;
 
-    RestoreStep(StepContext context, PlanStep.RestoreData step, List<NodeId> departed) {
+    RestoreStep(StepContext context, PlanStep.RestoreData step) {
         super(context);
         this.step = step;
-        TargetCluster cluster =
-                new TargetCluster(context.gateway(), context.routes().everybodyBut(departed));
+        TargetCluster cluster = new TargetCluster(context.gateway(), context.members());
         this.restore = new DataRestore(
-                cluster, context.context().data(), step, () -> context.inbox().execute(() -> {}));
+                cluster, context.servers().data(), step, () -> context.inbox().execute(() -> {}));
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.viewOfAll();
+        context().now().masters().stream()
+                .filter(master -> !master.slots().isEmpty())
+                .forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
     }
 
     @Override

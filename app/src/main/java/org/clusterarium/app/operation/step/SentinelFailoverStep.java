@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -64,6 +62,12 @@ final class SentinelFailoverStep extends NodeStep {
         this.master = step.master();
         this.leader = step.sentinels().getFirst();
         this.replica = addressOf(step.replica());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "info")
+                .at(step.master(), "info", "replicaof", "client|kill", "client|pause", "client|unpause");
     }
 
     @Override
@@ -133,18 +137,18 @@ final class SentinelFailoverStep extends NodeStep {
      * what clients wrote meanwhile.
      */
     private void callOff() {
-        Question forget = new Question(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
+        NodeCommand forget = NodeCommand.of("SENTINEL", "RESET", step.name());
         ask(
                 master,
                 NodeCommand.of("FAILOVER", "ABORT"),
-                aborted -> askAll(List.of(forget), replies -> {
-                    if (replies.getFirst() instanceof NodeReply.Whole) {
+                aborted -> ask(leader, forget, forgotten -> {
+                    if (forgotten instanceof NodeReply.Whole) {
                         ask(
                                 master,
                                 NodeCommand.of("CLIENT", "UNPAUSE"),
                                 reply -> fail(why(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)));
                     } else {
-                        end(why(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), said(replies.getFirst())));
+                        end(why(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), said(forgotten)));
                     }
                 }));
     }
@@ -196,8 +200,8 @@ final class SentinelFailoverStep extends NodeStep {
 
     private void orderCoordinated() {
         NodeCommand command = NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED");
-        askAll(List.of(new Question(step.sentinels().get(0), command)), replies -> {
-            isOrdered = replies.get(0).isOk() || isUnderWay(replies.get(0));
+        ask(step.sentinels().getFirst(), command, reply -> {
+            isOrdered = reply.isOk() || isUnderWay(reply);
             // older Sentinels do not know the word
             cannotCoordinate = !isOrdered;
             afterShortPause(this::begin);
@@ -215,8 +219,7 @@ final class SentinelFailoverStep extends NodeStep {
     private void tell(int which) {
         NodeCommand command = NodeCommand.of("SENTINEL", "FAILOVER", step.name());
         NodeAddress sentinel = step.sentinels().get(which);
-        askAll(List.of(new Question(sentinel, command)), replies -> {
-            NodeReply reply = replies.get(0);
+        ask(sentinel, command, reply -> {
             if (reply.isOk() || isUnderWay(reply)) {
                 isOrdered = true;
                 leader = sentinel;

@@ -3,7 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;

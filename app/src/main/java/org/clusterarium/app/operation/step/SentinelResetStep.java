@@ -1,8 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -20,6 +18,11 @@ final class SentinelResetStep extends NodeStep {
     SentinelResetStep(StepContext context, SentinelStep.Reset step) {
         super(context);
         this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // it only talks to a Sentinel
     }
 
     @Override

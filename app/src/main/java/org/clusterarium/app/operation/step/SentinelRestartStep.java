@@ -3,10 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -27,10 +24,15 @@ final class SentinelRestartStep extends NodeStep {
 
     private Optional<Reason> difference = Optional.empty();
 
-    SentinelRestartStep(StepContext context, SentinelStep.Restart step, List<Noted> notes) {
+    SentinelRestartStep(StepContext context, SentinelStep.Restart step) {
         super(context);
         this.step = step;
-        this.check = new RestartCheck(notes, step.version());
+        this.check = new RestartCheck(context.notes(), step.version());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // it only talks to a Sentinel
     }
 
     @Override

@@ -1,11 +1,9 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -37,7 +35,7 @@ final class ServerNotes {
                     info.text("run_id").orElse(""),
                     told.version(),
                     told.keys(),
-                    RestartCheck.text(settings(replies.subList(1, replies.size()))));
+                    RestartCheck.text(ServerQuery.settings(replies)));
         });
     }
 
@@ -53,19 +51,5 @@ final class ServerNotes {
     /** Whether the server is still reading its keys. */
     static boolean isLoading(List<NodeReply> replies) {
         return InfoReply.of(replies.get(0)).number("loading").orElse(0) != 0;
-    }
-
-    private static Map<String, String> settings(List<NodeReply> replies) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        for (NodeReply reply : replies) {
-            if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
-                List<String> texts = new ArrayList<>();
-                pair.items().forEach(item -> item.text().ifPresent(texts::add));
-                if (texts.size() == 2) {
-                    settings.put(texts.get(0), texts.get(1));
-                }
-            }
-        }
-        return settings;
     }
 }

@@ -1,7 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -19,6 +17,11 @@ final class ShutdownStep extends NodeStep {
     ShutdownStep(StepContext context, PlanStep.Shutdown step) {
         super(context);
         node = step.node();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(node, "shutdown");
     }
 
     @Override

@@ -1,12 +1,7 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import org.clusterarium.app.operation.NodeStep;
 import org.clusterarium.app.operation.SlotCommands;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -62,7 +57,7 @@ abstract class SlotTableStep extends NodeStep {
             fail(why(PlanObstacle.TAKES_IT_NOT, node, refusal));
         } else {
             attempts++;
-            beforeChange(view, () -> tell(todo, this::told));
+            beforeChange(view, () -> askInTurn(node, todo, this::told));
         }
     }
 
@@ -72,9 +67,9 @@ abstract class SlotTableStep extends NodeStep {
     }
 
     private void told(List<NodeReply> replies) {
-        refusal = refusal(replies).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+        refusal = refusal(replies).map(NodeStep::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
         // servers before 7.0
-        knowsNoRanges |= refusal.text().contains("SLOTSRANGE");
+        knowsNoRanges |= replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
         if (attempts == 1) {
             begin();
         } else {
@@ -89,32 +84,17 @@ abstract class SlotTableStep extends NodeStep {
                 : SlotCommands.ranges(subcommand + "RANGE", which);
     }
 
-    final void tell(List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
-        askInTurn(node, commands, then);
-    }
-
     final ClusterNode self(ClusterTopology view) {
         return itself(view, node);
     }
 
-    /** The first answer that is no OK. */
-    static Optional<Reason> refusal(List<NodeReply> replies) {
-        return replies.stream()
-                .filter(reply -> !reply.isOk())
-                .map(NodeStep::said)
-                .findFirst();
-    }
-
     /** Only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */
     static List<NodeCommand> stable(SlotSet which) {
-        List<NodeCommand> commands = new ArrayList<>();
-        which.stream().forEach(slot -> commands.add(SlotCommands.setSlot(slot, "STABLE")));
-        return commands;
+        return SlotCommands.setSlots(which, "STABLE");
     }
 
     /** Those of the step that are open at the node. */
     final SlotSet open(ClusterTopology view) {
-        return slots.and(SlotSet.ofSlots(
-                self(view).openSlots().stream().map(open -> open.slot()).toList()));
+        return slots.and(self(view).markedSlots());
     }
 }

@@ -8,10 +8,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Light.Question;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
@@ -37,10 +35,15 @@ final class VerifyRestartStep extends NodeStep {
 
     private List<Reason> differences = List.of();
 
-    VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step, List<Noted> notes) {
+    VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step) {
         super(context);
         nodes = step.nodes();
-        check = new RestartCheck(notes, step.version());
+        check = new RestartCheck(context.notes(), step.version());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.atEach(nodes, "info");
     }
 
     @Override
@@ -61,14 +64,16 @@ final class VerifyRestartStep extends NodeStep {
 
     /** @param answers of each node, the last of them its view */
     private void look(List<List<NodeReply>> answers) {
-        List<ClusterTopology> views = views(answers.stream().map(List::getLast).toList()).stream()
+        List<ClusterTopology> views = ServerQuery.views(
+                        answers.stream().map(List::getLast).toList())
+                .stream()
                 .map(NodeView::topology)
                 .filter(view -> view.has(Capability.BUS))
                 .toList();
         Optional<NodeId> stranger = AwaitReturnStep.stranger(nodes, this::addressOf, views);
         Optional<Reason> missing = IntStream.range(0, nodes.size())
                 .mapToObj(i ->
-                        AwaitServersStep.missing(nodes.get(i), answers.get(i).getFirst()))
+                        AwaitReturnStep.notLoaded(nodes.get(i), answers.get(i).getFirst()))
                 .flatMap(Optional::stream)
                 .findFirst();
         if (stranger.isPresent()) {

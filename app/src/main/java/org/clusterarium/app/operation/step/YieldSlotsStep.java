@@ -3,7 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.operation.SlotCommands;
-import org.clusterarium.app.operation.StepContext;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -18,6 +17,11 @@ final class YieldSlotsStep extends SlotTableStep {
     YieldSlotsStep(StepContext context, PlanStep.YieldSlots step) {
         super(context, step.node(), step.slots());
         owner = step.owner();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(node(), "cluster|nodes", "cluster|setslot", "cluster|delslotsrange");
     }
 
     @Override
@@ -36,7 +40,7 @@ final class YieldSlotsStep extends SlotTableStep {
         if (!own.isEmpty()) {
             commands.add(change("DELSLOTS", own));
         }
-        toMark.stream().forEach(slot -> commands.add(SlotCommands.setSlot(slot, "IMPORTING", owner.value())));
+        commands.addAll(SlotCommands.setSlots(toMark, "IMPORTING", owner.value()));
         return commands;
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import org.clusterarium.app.operation.step.RequiredRights.Need;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -66,7 +67,7 @@ class NodeRightsTest {
     }
 
     private static NodeRights.Answer ask(List<String> rights, List<Integer> databases, UnaryOperator<String> answers) {
-        NodeRights.Need need = new NodeRights.Need(new TreeSet<>(rights), new TreeSet<>(databases));
+        Need need = new Need(new TreeSet<>(rights), new TreeSet<>(databases));
         return NodeRights.ask(new Server(answers), NODE, "ann", need)
                 .toCompletableFuture()
                 .join();

@@ -4,14 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
-import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
@@ -21,8 +16,16 @@ import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -41,13 +44,12 @@ class AgreementStepTest {
             // the old owner has let it go, the new one does not know
             assertThat(cluster.send(0, "CLUSTER", "SETSLOT", "7", "NODE", target.value()))
                     .isEqualTo(NodeReply.Text.of("OK"));
-            AgreementStep step = new AgreementStep(
-                    context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
+            AgreementStep step = step(
+                    gateway,
+                    now,
                     List.of(),
-                    Map.of(target, SlotSet.ofSlots(List.of(7))),
-                    Map.of(),
-                    new TreeSet<>(),
-                    List.of());
+                    new PlanStep.MoveSlots(
+                            new SlotMove(now.myself().orElseThrow().id(), target, SlotSet.ofSlots(List.of(7)))));
             step.begin();
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
@@ -74,13 +76,7 @@ class AgreementStepTest {
                     .get(0);
             PlannedNode planned = new PlannedNode(itself.id(), stranger.address(), "");
             NodeId member = now.nodes().get(0).id();
-            AgreementStep step = new AgreementStep(
-                    context(gateway, new NodeRoutes(now, List.of(planned), SecretSupplier.NONE)),
-                    List.of(),
-                    Map.of(),
-                    Map.of(member, itself.id()),
-                    new TreeSet<>(),
-                    List.of());
+            AgreementStep step = step(gateway, now, List.of(planned), new PlanStep.Meet(member, itself.id()));
             step.begin();
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
@@ -99,13 +95,7 @@ class AgreementStepTest {
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             cluster.server(3).kill();
-            AgreementStep step = new AgreementStep(
-                    context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
-                    List.of(dead),
-                    Map.of(),
-                    Map.of(),
-                    new TreeSet<>(),
-                    List.of(dead));
+            AgreementStep step = step(gateway, now, List.of(), new PlanStep.Forget(dead, List.of()));
             step.begin();
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
@@ -116,13 +106,18 @@ class AgreementStepTest {
         }
     }
 
-    private static StepContext context(ServerGateway gateway, NodeRoutes routes) {
-        return new StepContext(
-                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
-                routes,
-                ServerCapabilities.LEAST,
-                RunnerOptions.DEFAULT,
-                new Throttle(),
+    /** The wait after a step that the journal calls done. */
+    private static AgreementStep step(
+            ServerGateway gateway, ClusterTopology now, List<PlannedNode> newcomers, PlanStep done) {
+        Plan plan = new Plan(PlanKind.RESHARD, DeploymentIdentity.of(now), newcomers, List.of(done));
+        OperationContext servers =
+                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of(""));
+        StepContext context = new StepContext(servers, plan, now, ServerCapabilities.LEAST, RunnerOptions.DEFAULT);
+        context.follow(
+                OperationState.of(Operation.prepare("test", plan, now, 1))
+                        .after(new OperationEvent.Begun(0))
+                        .after(new OperationEvent.Done(0)),
                 Runnable::run);
+        return new AgreementStep(context);
     }
 }

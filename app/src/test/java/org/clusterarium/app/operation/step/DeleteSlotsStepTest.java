@@ -5,12 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
@@ -19,6 +15,9 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -51,21 +50,13 @@ class DeleteSlotsStepTest {
     }
 
     private static DeleteSlotsStep step(ServerGateway gateway, ClusterTopology now, NodeId owner, int slot) {
-        DeleteSlotsStep step = new DeleteSlotsStep(
-                context(gateway, new NodeRoutes(now, List.of(), SecretSupplier.NONE)),
-                new PlanStep.DeleteSlots(owner, SlotSet.ofSlots(List.of(slot))));
+        PlanStep.DeleteSlots planned = new PlanStep.DeleteSlots(owner, SlotSet.ofSlots(List.of(slot)));
+        Plan plan = new Plan(PlanKind.UNDO, DeploymentIdentity.of(now), List.of(), List.of(planned));
+        OperationContext servers =
+                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of(""));
+        DeleteSlotsStep step = new DeleteSlotsStep(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), planned);
         step.begin();
         Eventually.isTrue("the step ends", step::isFinished);
         return step;
-    }
-
-    private static StepContext context(ServerGateway gateway, NodeRoutes routes) {
-        return new StepContext(
-                new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of("")),
-                routes,
-                ServerCapabilities.LEAST,
-                RunnerOptions.DEFAULT.withMove(RunnerOptions.DEFAULT.move().withDatabases(3)),
-                new Throttle(),
-                Runnable::run);
     }
 }

@@ -10,14 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.clusterarium.app.operation.AwaitReplicaStep;
-import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -25,6 +21,9 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -52,19 +51,16 @@ class WaitingStepsTest {
                         },
                         Path.of(""),
                         clock),
-                new NodeRoutes(ClusterNodesParser.parse(NODES), List.of(), SecretSupplier.NONE),
+                new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
+                ClusterNodesParser.parse(NODES),
                 ServerCapabilities.LEAST,
-                RunnerOptions.DEFAULT,
-                new Throttle(),
-                Runnable::run);
+                RunnerOptions.DEFAULT);
     }
 
     @Test
     void afterSecondsItIsToldWhichNodeIsWaitedFor() {
         AwaitReturnStep step = new AwaitReturnStep(
-                context(command -> new CompletableFuture<>(), NODES),
-                new PlanStep.AwaitReturn(List.of(AWAY)),
-                List.of());
+                context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
         step.begin();
         clock.pass(1);
         assertThat(step.awaited()).isEmpty();

@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -17,10 +20,10 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * <p>Use: send all of {@link #take}, report each answer with {@link #answered}, and take again, until {@link #isFinished()}.
  */
-public final class LegacyChunkMove {
-    private final Map<Integer, LegacySlotMove> waiting = new TreeMap<>();
-    private final Map<Integer, LegacySlotMove> open = new TreeMap<>();
-    private final Set<MoveAction> underWay = Collections.newSetFromMap(new IdentityHashMap<>());
+public final class SlotMigrationPipeline {
+    private final Map<Integer, SlotMigration> waiting = new TreeMap<>();
+    private final Map<Integer, SlotMigration> open = new TreeMap<>();
+    private final Set<Request> underWay = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Integer, Reason> failures = new TreeMap<>();
     private final int window;
     private int doneSlots;
@@ -33,50 +36,47 @@ public final class LegacyChunkMove {
      * @param situation of each slot, from what source and target say of themselves now
      * @param window most slots that are open at once, at least 1
      */
-    public LegacyChunkMove(
-            SlotSet slots, MoveEnds ends, IntFunction<SlotSituation> situation, MoveOptions options, int window) {
+    public SlotMigrationPipeline(
+            SlotSet slots,
+            SlotMigration.Nodes ends,
+            IntFunction<SlotSituation> situation,
+            MoveOptions options,
+            int window) {
         slots.stream()
-                .forEach(slot -> waiting.put(slot, new LegacySlotMove(slot, ends, situation.apply(slot), options)));
+                .forEach(slot -> waiting.put(slot, new SlotMigration(slot, ends, situation.apply(slot), options)));
         this.window = window;
     }
-
-    /** An action to be sent, and after how many failed attempts. */
-    public record Command(MoveAction action, int attempt) {}
 
     /**
      * The next wave; none while answers to the last one are missing.
      *
      * @param size of the batches of keys
      */
-    public List<Command> take(BatchSize size) {
+    public List<Request> take(BatchSize size) {
         if (!underWay.isEmpty()) {
             return List.of();
         }
         admit();
-        List<Command> commands = new ArrayList<>();
+        List<Request> requests = new ArrayList<>();
         int toImporter = 0;
-        for (LegacySlotMove move : open.values()) {
+        for (SlotMigration move : open.values()) {
             toImporter += move.tellsImporter() ? 1 : 0;
         }
         int place = 0;
-        for (LegacySlotMove move : open.values()) {
+        for (SlotMigration move : open.values()) {
             place += move.tellsImporter() ? 1 : 0;
             boolean quietly = move.tellsImporter() && (place > 1 || isRaised) && place < toImporter;
-            for (MoveAction action : move.next(size)) {
-                MoveAction given =
-                        quietly ? new MoveAction.SetOwner(move.slot(), action.node(), action.node(), true) : action;
-                underWay.add(given);
-                commands.add(new Command(given, move.attempt()));
-            }
+            requests.addAll(move.next(size, quietly));
         }
-        return commands;
+        underWay.addAll(requests);
+        return requests;
     }
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */
     private void admit() {
         while (!waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty()) {
             int slot = waiting.keySet().iterator().next();
-            LegacySlotMove move = waiting.remove(slot);
+            SlotMigration move = waiting.remove(slot);
             if (move != null) {
                 open.put(slot, move);
                 settle(move);
@@ -84,20 +84,20 @@ public final class LegacyChunkMove {
         }
     }
 
-    /** @throws IllegalStateException if the action was not taken, or answered before */
-    public void answered(MoveAction action, MoveAnswer answer) {
-        LegacySlotMove move = open.get(action.slot());
-        if (move == null || !underWay.remove(action)) {
-            throw new IllegalStateException("This action was not under way: " + action);
+    /** @throws IllegalStateException if the request was not taken, or answered before */
+    public void answered(Request request, NodeReply answer) {
+        SlotMigration move = open.get(request.slot());
+        if (move == null || !underWay.remove(request)) {
+            throw new IllegalStateException("This request was not under way: " + request);
         }
-        isRaised |= move.tellsImporter() && answer instanceof MoveAnswer.Ok;
+        isRaised |= move.tellsImporter() && answer.isOk();
         int before = move.movedKeys();
         move.answered(answer);
         movedKeys += move.movedKeys() - before;
         settle(move);
     }
 
-    private void settle(LegacySlotMove move) {
+    private void settle(SlotMigration move) {
         if (move.isDone()) {
             open.remove(move.slot());
             doneSlots++;

@@ -1,7 +1,6 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,15 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
+import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.BigKeys;
+import org.clusterarium.model.operation.MigrateCommand.BigKeys;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -31,10 +33,6 @@ import org.clusterarium.model.topology.SlotSet;
 public final class KeyWeights {
     /** Keys that are listed at once. */
     private static final int LISTED = 5_000;
-
-    private static final byte[] MEMORY = "MEMORY".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] TYPE = "TYPE".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] USAGE = "USAGE".getBytes(StandardCharsets.US_ASCII);
 
     private final ClusterGateway gateway;
     private final int databases;
@@ -86,7 +84,7 @@ public final class KeyWeights {
                     .max(Comparator.comparingLong(Heavy::millis));
         }
 
-        BigKeys bigKeys() {
+        public BigKeys bigKeys() {
             Map<ByteBuffer, Long> bytes = new HashMap<>();
             heavy.forEach(one -> bytes.merge(ByteBuffer.wrap(one.key()), one.bytes(), Math::max));
             return new BigKeys(bytes);
@@ -178,7 +176,7 @@ public final class KeyWeights {
                             node,
                             database,
                             part.stream()
-                                    .map(one -> NodeCommand.ofBytes(List.of(MEMORY, USAGE, one.key())))
+                                    .map(one -> NodeCommand.ofKey("MEMORY USAGE", one.key()))
                                     .toList())
                     .thenCompose(replies -> typed(database, weighed(part, replies)))
                     .thenCompose(known -> pace.after(part.size(), System.nanoTime() - began))
@@ -208,7 +206,7 @@ public final class KeyWeights {
                             node,
                             database,
                             found.stream()
-                                    .map(one -> NodeCommand.ofBytes(List.of(TYPE, one.key())))
+                                    .map(one -> NodeCommand.ofKey("TYPE", one.key()))
                                     .toList())
                     .thenAccept(replies -> {
                         for (int i = 0; i < found.size(); i++) {
@@ -250,6 +248,47 @@ public final class KeyWeights {
 
         double averageOfSmall() {
             return small == 0 ? 0 : (double) smallBytes / small;
+        }
+    }
+
+    /** How fast keys are looked at, so that clients of the servers do not notice it. Safe to share between servers. */
+    public static final class ScanPace {
+        /** For a move that has begun: its clients wait for it anyway. */
+        public static final ScanPace FREE = new ScanPace(0, SurveyProgress.NONE, 0);
+
+        private final long keysPerSecond;
+        private final SurveyProgress progress;
+        private final int nodes;
+        private final AtomicLong looked = new AtomicLong();
+
+        /**
+         * Leaves a server at least as much time for its clients as it needs for us.
+         *
+         * @param keysPerSecond of one server, at most
+         * @param nodes that are looked at
+         */
+        public ScanPace(long keysPerSecond, SurveyProgress progress, int nodes) {
+            this.keysPerSecond = keysPerSecond;
+            this.progress = progress;
+            this.nodes = nodes;
+        }
+
+        /**
+         * The next keys may be looked at when the stage ends.
+         *
+         * @param nanos that the last ones took
+         * @return a stage that fails if the result is not wanted any more
+         */
+        CompletionStage<Void> after(int keys, long nanos) {
+            if (keysPerSecond == 0) {
+                return CompletableFuture.completedStage(null);
+            }
+            if (!progress.isWanted()) {
+                return CompletableFuture.failedStage(new CancellationException("The look was called off"));
+            }
+            progress.reached(new SurveyProgress.Counts(0, nodes, looked.addAndGet(keys)));
+            long wait = Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos);
+            return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS));
         }
     }
 }

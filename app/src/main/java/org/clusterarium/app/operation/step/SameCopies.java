@@ -1,13 +1,11 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation.step;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -20,7 +18,7 @@ import org.clusterarium.model.topology.SlotSet;
  * Compares the keys that both ends of an open slot have, before a move of another process is continued: copies that are the same may
  * be sent over what is there, others need a person's word ({@code redis-cli.c}, clusterManagerCompareKeysValues).
  */
-public final class SameCopies {
+final class SameCopies {
     /** Most keys of a slot that are compared; with more of them nothing is known. */
     private static final int MOST_KEYS = 100_000;
 
@@ -43,7 +41,7 @@ public final class SameCopies {
     }
 
     /** Whether two servers have answered DUMP with the same value. */
-    public static boolean areSame(NodeReply one, NodeReply other) {
+    static boolean areSame(NodeReply one, NodeReply other) {
         return one instanceof NodeReply.Text ours
                 && other instanceof NodeReply.Text theirs
                 && SameValue.in(ours.bytes(), theirs.bytes());
@@ -89,7 +87,8 @@ public final class SameCopies {
     }
 
     private CompletionStage<Boolean> compare(int database, List<byte[]> keys) {
-        List<NodeCommand> dumps = keys.stream().map(key -> command("DUMP", key)).toList();
+        List<NodeCommand> dumps =
+                keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
         return DatabaseCommands.send(gateway, source, database, dumps)
                 .thenCombine(askTarget(database, "DUMP", keys), (ours, theirs) -> {
                     boolean same = true;
@@ -105,12 +104,8 @@ public final class SameCopies {
         List<NodeCommand> commands = new ArrayList<>();
         for (byte[] key : keys) {
             commands.add(NodeStep.ASKING);
-            commands.add(command(name, key));
+            commands.add(NodeCommand.ofKey(name, key));
         }
         return DatabaseCommands.send(gateway, target, database, commands);
-    }
-
-    private static NodeCommand command(String name, byte[] key) {
-        return NodeCommand.ofBytes(List.of(name.getBytes(StandardCharsets.US_ASCII), key));
     }
 }

@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +15,9 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.MoveAction;
-import org.clusterarium.model.operation.MoveAnswer;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -25,16 +25,19 @@ import org.junit.jupiter.api.Test;
 
 /** The keys of a source, at a server that answers when the test says so. */
 class MigrateQueueTest {
+    private static final NodeReply OK = NodeReply.Text.of("OK");
+    private static final NodeReply BUSY = new NodeReply.Failure("BUSYKEY Target key name already exists.");
+    private static final NodeReply TIMEOUT = new NodeReply.Failure("IOERR error or timeout reading to target instance");
     private static final NodeId SOURCE = new NodeId("a".repeat(40));
     private static final NodeId TARGET = new NodeId("b".repeat(40));
     private static final String NODES = SOURCE + " 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-99\n" + TARGET
             + " 10.0.0.2:6379@16379 master - 0 0 2 connected 100-16383\n";
 
     private final ScriptedServer server = new ScriptedServer();
-    private final List<MoveAnswer> heard = new ArrayList<>();
+    private final List<NodeReply> heard = new ArrayList<>();
     private final Throttle throttle = new Throttle();
     private final NodeRoutes routes = new NodeRoutes(ClusterNodesParser.parse(NODES), List.of(), SecretSupplier.NONE);
-    private final MigrateQueue queue = new MigrateQueue(new NodeMessenger(server, routes), 2, throttle, Runnable::run);
+    private final MigrateQueue queue = new MigrateQueue(server, routes, throttle, Runnable::run);
 
     @Test
     void aBatchWaitsBehindTheOneAtTheSourceAndLeavesWithoutTheRunner() {
@@ -43,7 +46,7 @@ class MigrateQueueTest {
         assertThat(server.sent).hasSize(1);
         assertThat(server.sent.get(0)).hasSize(MigrateQueue.MOST_IN_BATCH);
         server.answer(0);
-        assertThat(heard).hasSize(MigrateQueue.MOST_IN_BATCH).containsOnly(new MoveAnswer.Ok());
+        assertThat(heard).hasSize(MigrateQueue.MOST_IN_BATCH).containsOnly(OK);
         assertThat(server.sent).hasSize(2);
         queue.send();
         server.answer(1);
@@ -54,8 +57,8 @@ class MigrateQueueTest {
     void afterAnErrorTheRestWaitsForItsTurnAgain() {
         add(MigrateQueue.MOST_IN_BATCH + 4, 0, 10);
         queue.send();
-        server.answerOnly(0, NodeReply.Text.of("OK"), new NodeReply.Failure("BUSYKEY Target key name already exists."));
-        assertThat(heard).containsExactly(new MoveAnswer.Ok(), new MoveAnswer.Busy());
+        server.answerOnly(0, NodeReply.Text.of("OK"), BUSY);
+        assertThat(heard).containsExactly(OK, BUSY);
         assertThat(server.sent).as("the runner hears first").hasSize(1);
         queue.send();
         server.answer(1);
@@ -69,15 +72,15 @@ class MigrateQueueTest {
         int all = 2 * MigrateQueue.MOST_IN_BATCH + 4;
         add(all, 0, 10);
         queue.send();
-        server.answerOnly(0, new NodeReply.Failure("IOERR error or timeout reading to target instance"));
+        server.answerOnly(0, TIMEOUT);
         queue.send();
         assertThat(server.sent).as("nothing more goes to it unasked").hasSize(1);
-        assertThat(heard).hasSize(all).startsWith(new MoveAnswer.TimedOut());
-        assertThat(heard.subList(1, all)).containsOnly(new MoveAnswer.Withheld());
+        assertThat(heard).hasSize(all).startsWith(TIMEOUT);
+        assertThat(heard.subList(1, all)).containsOnly(MigrateCommand.WITHHELD);
         add(1, 0, 10);
         queue.send();
         assertThat(server.sent).as("nor what comes later").hasSize(1);
-        queue.heard(TARGET, new MoveAnswer.Ok());
+        queue.heard(TARGET, OK);
         add(1, 0, 10);
         queue.send();
         assertThat(server.sent).as("it lives").hasSize(2);
@@ -92,7 +95,7 @@ class MigrateQueueTest {
                 .extracting(command -> command.name() + " " + command.text(1))
                 .containsExactly("MIGRATE 10.0.0.2", "SELECT 3", "MIGRATE 10.0.0.2", "SELECT 0");
         server.answer(0, NodeReply.Text.of("OK"), new NodeReply.Failure("ERR DB index is out of range"));
-        assertThat(heard).containsExactly(new MoveAnswer.Ok(), new MoveAnswer.Refused("ERR DB index is out of range"));
+        assertThat(heard).containsExactly(OK, new NodeReply.Failure("ERR DB index is out of range"));
     }
 
     @Test
@@ -114,7 +117,12 @@ class MigrateQueueTest {
             List<byte[]> names = IntStream.range(0, keys)
                     .mapToObj(key -> ("k" + key).getBytes(StandardCharsets.UTF_8))
                     .toList();
-            queue.add(new MoveAction.MigrateKeys(slot, SOURCE, TARGET, database, names, false, 60_000), heard::add);
+            NodeCommand migrate =
+                    routes.migrateTo(TARGET, routes.addressOf(SOURCE)).of(names, database, 60_000, List.of());
+            List<NodeCommand> commands = database == 0
+                    ? List.of(migrate)
+                    : List.of(NodeCommand.of("SELECT", "" + database), migrate, NodeCommand.of("SELECT", "0"));
+            queue.add(new Request(slot, SOURCE, commands, commands.indexOf(migrate), names, 0), TARGET, heard::add);
         }
     }
 

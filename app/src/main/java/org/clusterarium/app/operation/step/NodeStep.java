@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation;
+package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -29,26 +30,25 @@ import org.jspecify.annotations.Nullable;
  * A step that talks to nodes: it asks, hears the answers in the thread of the runner, and asks again. Safe points are where it would
  * ask again after a pause.
  */
-public abstract class NodeStep implements StepWork {
+abstract class NodeStep implements Step {
     /** Pause between two looks at something that will take a moment. */
-    protected static final long PAUSE_MILLIS = 100;
+    static final long PAUSE_MILLIS = 100;
 
     /** How long a server that was started again may take: loading big data takes minutes. */
-    protected static final long LOADING_SECONDS = 900;
+    static final long LOADING_SECONDS = 900;
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
 
     /** A short pause is that part of the time since the step began, and never shorter than that part of a usual one. */
     private static final int SHARE = 10;
 
-    /** How a node sees the cluster. */
-    public static final NodeCommand VIEW = NodeCommand.of("CLUSTER", "NODES");
+    static final NodeCommand VIEW = ServerQuery.VIEW;
 
     /** What a node says of itself. */
-    protected static final NodeCommand INFO = NodeCommand.of("INFO");
+    static final NodeCommand INFO = NodeCommand.of("INFO");
 
     /** Opens a slot that a node imports to the command after it. */
-    public static final NodeCommand ASKING = NodeCommand.of("ASKING");
+    static final NodeCommand ASKING = NodeCommand.of("ASKING");
     /** For an answer, where another look follows anyway. */
     private static final long PATIENCE_MILLIS = 2_000;
 
@@ -68,34 +68,35 @@ public abstract class NodeStep implements StepWork {
     private @Nullable Reason complaint;
 
     /** Its time begins now. */
-    protected NodeStep(StepContext context) {
+    NodeStep(StepContext context) {
         this.context = context;
         began = context.time().nanoTime();
     }
 
     /** A command for a node. */
-    public record Question(NodeAddress node, NodeCommand command) {}
-
-    /** Asks the first question. */
-    public abstract void begin();
+    record Question(NodeAddress node, NodeCommand command) {}
 
     /** What it works with. */
-    protected final StepContext context() {
+    final StepContext context() {
         return context;
     }
 
     /** @throws IllegalStateException if the operation knows no such node */
-    protected final NodeAddress addressOf(NodeId node) {
+    final NodeAddress addressOf(NodeId node) {
         return context.routes().addressOf(node);
     }
 
     /** Asks a node one thing. */
-    protected final void ask(NodeId node, NodeCommand command, Consumer<NodeReply> then) {
-        askAll(List.of(new Question(addressOf(node), command)), replies -> then.accept(replies.get(0)));
+    final void ask(NodeId node, NodeCommand command, Consumer<NodeReply> then) {
+        ask(addressOf(node), command, then);
+    }
+
+    final void ask(NodeAddress server, NodeCommand command, Consumer<NodeReply> then) {
+        askAll(List.of(new Question(server, command)), replies -> then.accept(replies.getFirst()));
     }
 
     /** Asks one node several things, in this order. */
-    protected final void askInTurn(NodeId node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
+    final void askInTurn(NodeId node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
         askAll(
                 commands.stream()
                         .map(command -> new Question(addressOf(node), command))
@@ -103,18 +104,32 @@ public abstract class NodeStep implements StepWork {
                 then);
     }
 
+    /** Sends commands to a node, and goes on if it takes them all. Otherwise the step fails with the node and its words as the facts of the reason. */
+    final void order(NodeId node, List<NodeCommand> commands, PlanObstacle otherwise, Runnable then) {
+        askInTurn(
+                node,
+                commands,
+                replies ->
+                        refusal(replies).ifPresentOrElse(refused -> fail(why(otherwise, node, said(refused))), then));
+    }
+
+    /** The first reply that is an error, or missing. */
+    static Optional<NodeReply> refusal(List<NodeReply> replies) {
+        return replies.stream().filter(reply -> !reply.isOk()).findFirst();
+    }
+
     /** Asks several nodes the same. */
-    protected final void askEach(List<NodeAddress> nodes, NodeCommand command, Consumer<List<NodeReply>> then) {
+    final void askEach(List<NodeAddress> nodes, NodeCommand command, Consumer<List<NodeReply>> then) {
         askAll(nodes.stream().map(node -> new Question(node, command)).toList(), then);
     }
 
     /** Asks all at once, those of one node in this order. The answers come in the order of the questions. */
-    protected final void askAll(List<Question> questions, Consumer<List<NodeReply>> then) {
+    final void askAll(List<Question> questions, Consumer<List<NodeReply>> then) {
         askFrom(questions, 0, new ArrayList<>(), then);
     }
 
     /** As {@link #askAll}, of nodes among which one may hang: a node that takes longer than others need has not answered. */
-    protected final void askPatiently(List<Question> questions, Consumer<List<NodeReply>> then) {
+    final void askPatiently(List<Question> questions, Consumer<List<NodeReply>> then) {
         List<CompletableFuture<NodeReply>> replies = questions.stream()
                 .map(question -> context.time()
                         .<NodeReply>within(
@@ -155,15 +170,14 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Asks a node in one of its databases, all in one piece: fewer questions than the gateway holds. */
-    protected final void askIn(
-            int database, NodeAddress node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
+    final void askIn(int database, NodeAddress node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
         DatabaseCommands.send(context.gateway(), node, database, commands)
                 .exceptionally(refused -> Collections.nCopies(commands.size(), notSent(refused)))
                 .thenAccept(replies -> context.inbox().execute(guarded(() -> then.accept(replies))));
     }
 
     /** Takes what others found out; the step fails if they could not. */
-    protected final <T> void hear(CompletionStage<T> answer, Consumer<T> then) {
+    final <T> void hear(CompletionStage<T> answer, Consumer<T> then) {
         answer.whenComplete((found, failure) -> context.inbox().execute(guarded(() -> {
             if (failure == null) {
                 then.accept(found);
@@ -174,7 +188,7 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Asks a node how it sees the cluster; fails the step if it does not tell. */
-    protected final void view(NodeId node, Consumer<ClusterTopology> then) {
+    final void view(NodeId node, Consumer<ClusterTopology> then) {
         ask(
                 node,
                 VIEW,
@@ -185,40 +199,31 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Asks nodes how they see the cluster; those that do not answer are left out. */
-    protected final void views(List<NodeAddress> nodes, Consumer<List<ClusterTopology>> then) {
+    final void views(List<NodeAddress> nodes, Consumer<List<ClusterTopology>> then) {
         nodeViews(
                 nodes,
                 views -> then.accept(views.stream().map(NodeView::topology).toList()));
     }
 
     /** As {@link #views}, with who sees it so. */
-    protected final void nodeViews(List<NodeAddress> nodes, Consumer<List<NodeView>> then) {
-        askEach(nodes, VIEW, replies -> then.accept(views(replies)));
-    }
-
-    /** What nodes say that were asked for their {@link #VIEW}. */
-    public static List<NodeView> views(List<NodeReply> replies) {
-        return replies.stream()
-                .flatMap(reply -> reply.text().stream())
-                .map(ClusterNodesParser::parse)
-                .flatMap(view -> view.myself().map(self -> new NodeView(self.id(), view)).stream())
-                .toList();
+    final void nodeViews(List<NodeAddress> nodes, Consumer<List<NodeView>> then) {
+        askEach(nodes, VIEW, replies -> then.accept(ServerQuery.views(replies)));
     }
 
     /** What the node says of itself; at the address there may be another one by now. */
-    public static ClusterNode itself(ClusterTopology view, NodeId node) {
+    static ClusterNode itself(ClusterTopology view, NodeId node) {
         return view.myself()
                 .filter(self -> self.id().equals(node))
                 .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
     }
 
     /** Goes on after a pause, unless a stop is wanted. */
-    protected final void later(Runnable next) {
+    final void later(Runnable next) {
         later(PAUSE_NANOS, next);
     }
 
     /** As {@link #later(Runnable)}, after a pause of another length. */
-    protected final void later(long nanos, Runnable next) {
+    final void later(long nanos, Runnable next) {
         if (!stopsHere()) {
             after(nanos, () -> {
                 if (!stopsHere()) {
@@ -229,7 +234,7 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Goes on when more keys may travel, unless a stop is wanted meanwhile. */
-    protected final void inPace(Runnable next) {
+    final void inPace(Runnable next) {
         long pause = context.throttle().waitNanos(System.nanoTime());
         if (pause == 0) {
             next.run();
@@ -240,12 +245,12 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Goes on after a pause, even if a stop is wanted: for what has to be brought to a safe point first. */
-    protected final void afterPause(Runnable next) {
+    final void afterPause(Runnable next) {
         after(PAUSE_NANOS, next);
     }
 
     /** As {@link #afterPause}, but sooner at first: for what may be over in a moment. */
-    protected final void afterShortPause(Runnable next) {
+    final void afterShortPause(Runnable next) {
         after(Math.clamp((context.time().nanoTime() - began) / SHARE, PAUSE_NANOS / SHARE, PAUSE_NANOS), next);
     }
 
@@ -255,12 +260,12 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Goes on after a pause while there is time since the step began; afterwards it has failed. */
-    protected final void laterWithin(long seconds, Runnable next, Reason complaint) {
+    final void laterWithin(long seconds, Runnable next, Reason complaint) {
         laterWithin(seconds, PAUSE_NANOS, next, complaint);
     }
 
     /** As {@link #laterWithin(long, Runnable, Reason)}, after a pause of another length. */
-    protected final void laterWithin(long seconds, long pauseNanos, Runnable next, Reason complaint) {
+    final void laterWithin(long seconds, long pauseNanos, Runnable next, Reason complaint) {
         if (seconds() >= seconds) {
             fail(why(PlanObstacle.AFTER, complaint, seconds));
         } else {
@@ -270,7 +275,7 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Nothing keeps the step waiting any more. */
-    protected final void goesOn() {
+    final void goesOn() {
         complaint = null;
     }
 
@@ -280,37 +285,37 @@ public abstract class NodeStep implements StepWork {
     }
 
     /** Since the step began. */
-    protected final long seconds() {
+    final long seconds() {
         return TimeUnit.NANOSECONDS.toSeconds(context.time().nanoTime() - began);
     }
 
     /** The step is done. */
-    protected final void complete() {
+    final void complete() {
         complete = true;
     }
 
-    protected static Reason why(PlanObstacle what, Object... facts) {
+    static Reason why(PlanObstacle what, Object... facts) {
         return Reason.of(what, facts);
     }
 
     /** The step has failed. */
-    protected final void fail(Reason reason) {
+    final void fail(Reason reason) {
         failure = reason;
     }
 
     /** Whether a stop is wanted at the next safe point. */
-    protected final boolean isStopping() {
+    final boolean isStopping() {
         return stopping;
     }
 
     /** A safe point: if a stop is wanted, this is the end. */
-    protected final boolean stopsHere() {
+    final boolean stopsHere() {
         stopped |= stopping;
         return stopped;
     }
 
     /** A reply that was not the one hoped for. */
-    protected static Reason said(NodeReply reply) {
+    static Reason said(NodeReply reply) {
         return Reason.said(reply);
     }
 
@@ -318,18 +323,12 @@ public abstract class NodeStep implements StepWork {
         return new NodeReply.Unreachable(Failures.message(refused), TroubleKind.LOST);
     }
 
-    private static Reason reason(RuntimeException failure) {
-        return failure instanceof RefusedException refused
-                ? refused.reason()
-                : Reason.of(PlanObstacle.SAID, String.valueOf(failure.getMessage()));
-    }
-
     private Runnable guarded(Runnable next) {
         return () -> {
             try {
                 next.run();
             } catch (IllegalStateException | MalformedReplyException e) {
-                fail(reason(e));
+                fail(Reason.of(e));
             }
         };
     }
@@ -337,11 +336,6 @@ public abstract class NodeStep implements StepWork {
     @Override
     public void stop() {
         stopping = true;
-    }
-
-    @Override
-    public void send() {
-        // it asks at its own pace
     }
 
     @Override

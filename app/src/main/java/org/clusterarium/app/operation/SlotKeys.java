@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation;
 
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
     }
 
     /** A key that the node holds of a slot; empty if it tells of none. Never fails. */
-    CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
+    public CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
         List<CompletableFuture<List<NodeReply>>> asked = IntStream.range(0, databases)
                 .mapToObj(database -> DatabaseCommands.send(
                                 gateway, node, database, List.of(new SlotPlace(slot, database).list(1)))

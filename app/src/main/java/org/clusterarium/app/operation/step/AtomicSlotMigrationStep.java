@@ -1,4 +1,4 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
@@ -7,22 +7,20 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.app.operation.NodeStep;
-import org.clusterarium.app.operation.StepContext;
-import org.clusterarium.model.check.Light.Question;
+import org.clusterarium.app.operation.SlotKeys;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A move of slots that the servers do themselves. Who owns the slots is believed more than what the server says of its task: lists of tasks are
  * lost when it restarts. So every way leads back to a look at the owners, and a task that an application began which is no more is found again.
  */
-public final class AtomicSlotMigrationStep extends NodeStep {
+final class AtomicSlotMigrationStep extends NodeStep {
     /** Without progress: a node may still be at its last task, or word of an owner may have to come to it first. */
     private static final long PATIENCE_SECONDS = 30;
     /** A server that begins anew by itself does so each second. */
@@ -57,13 +55,12 @@ public final class AtomicSlotMigrationStep extends NodeStep {
     private long moved;
     private boolean isEstimate;
 
-    /** @param driver by which command the servers are told to move the slots; one that {@linkplain MoveDriver#isAtomic() is atomic} */
-    public AtomicSlotMigrationStep(StepContext context, SlotMove whole, MoveDriver driver) {
+    AtomicSlotMigrationStep(StepContext context, PlanStep.MoveSlots step) {
         super(context);
-        this.whole = whole;
-        this.driver = driver;
+        this.whole = step.move();
+        this.driver = context.capabilities().driver(whole);
         this.move = new AtomicMove(driver, whole);
-        this.counter = new SlotKeys(context.gateway(), context.options().move().databases());
+        this.counter = new SlotKeys(context.gateway(), context.capabilities().databases());
     }
 
     @Override
@@ -79,6 +76,16 @@ public final class AtomicSlotMigrationStep extends NodeStep {
     @Override
     public double travelling() {
         return isEstimate ? (double) moved / toMove * move.move().slots().size() : 0;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(whole.source(), "cluster|nodes").at(whole.target(), "cluster|nodes");
+        if (driver == MoveDriver.CLUSTER_MIGRATION) {
+            rights.at(move.node(), "cluster|migration");
+        } else {
+            rights.at(move.node(), "cluster|migrateslots", "cluster|getslotmigrations", "cluster|cancelslotmigrations");
+        }
     }
 
     @Override
@@ -128,12 +135,11 @@ public final class AtomicSlotMigrationStep extends NodeStep {
 
     /** What there is to count after the move: only then the target shows keys that it was importing. */
     private void count() {
-        counter.at(addressOf(whole.target()), move.move().slots())
-                .thenAccept(keys -> context().inbox().execute(() -> {
-                    moved = keys.values().stream().mapToLong(Long::longValue).sum();
-                    isEstimate = false;
-                    complete();
-                }));
+        hear(counter.at(addressOf(whole.target()), move.move().slots()), keys -> {
+            moved = keys.values().stream().mapToLong(Long::longValue).sum();
+            isEstimate = false;
+            complete();
+        });
     }
 
     private void tasks(Consumer<List<ServerTask>> then) {
@@ -157,11 +163,10 @@ public final class AtomicSlotMigrationStep extends NodeStep {
             return;
         }
         before = tasks.stream().map(ServerTask::name).collect(Collectors.toSet());
-        counter.at(addressOf(move.move().source()), move.move().slots())
-                .thenAccept(keys -> context().inbox().execute(() -> {
-                    toMove = keys.values().stream().mapToLong(Long::longValue).sum();
-                    start();
-                }));
+        hear(counter.at(addressOf(move.move().source()), move.move().slots()), keys -> {
+            toMove = keys.values().stream().mapToLong(Long::longValue).sum();
+            start();
+        });
     }
 
     private void start() {
@@ -247,7 +252,7 @@ public final class AtomicSlotMigrationStep extends NodeStep {
                             .toList());
             if (ServerTask.list(reply).stream().anyMatch(one -> one.name().equals(ours.name()) && one.isUnreadable())) {
                 fail(why(PlanObstacle.MIGRATION_UNREADABLE, words));
-            } else if (AtomicMove.mayPass(words.text())) {
+            } else if (words.all().anyMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.mayPass(one.text()))) {
                 again(this::begin, words);
             } else {
                 fail(words);
@@ -279,14 +284,10 @@ public final class AtomicSlotMigrationStep extends NodeStep {
     }
 
     private void keysOfTarget(LongConsumer then) {
-        NodeAddress target = addressOf(whole.target());
-        askAll(
-                List.of(new Question(target, NodeCommand.of("INFO", "keyspace"))),
-                replies -> then.accept(replies.get(0)
-                        .text()
-                        .map(text -> InfoReply.parse(text).keysByDatabase().values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum())
-                        .orElse(0L)));
+        ask(
+                whole.target(),
+                NodeCommand.of("INFO", "keyspace"),
+                reply -> then.accept(
+                        reply.text().map(NodeInfo::parse).map(NodeInfo::keys).orElse(0L)));
     }
 }

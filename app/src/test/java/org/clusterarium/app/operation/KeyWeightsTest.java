@@ -1,11 +1,11 @@
-package org.clusterarium.app.operation.move;
+package org.clusterarium.app.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.clusterarium.app.operation.move.SlotKeys.SlotPlace;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.topology.HashSlot;
 import org.junit.jupiter.api.Test;
 

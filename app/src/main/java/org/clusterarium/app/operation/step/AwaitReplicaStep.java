@@ -1,8 +1,9 @@
-package org.clusterarium.app.operation;
+package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -10,7 +11,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. Copying a big master takes its time: only a link that stays down without a copy under way is a failure. */
-public class AwaitReplicaStep extends NodeStep {
+final class AwaitReplicaStep extends NodeStep {
     private static final long PATIENCE_SECONDS = 60;
 
     /**
@@ -25,12 +26,19 @@ public class AwaitReplicaStep extends NodeStep {
     private long wanted = -1;
     private long idleNanos;
 
-    /** @param step names the replica, and the master that it follows */
-    public AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) {
+    AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) {
         super(context);
         replica = step.replica();
         master = step.master();
         idleNanos = context.time().nanoTime();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(replica, "info").at(master, "info");
+        if (context().isCluster()) {
+            rights.at(replica, "cluster|nodes");
+        }
     }
 
     @Override
@@ -68,11 +76,15 @@ public class AwaitReplicaStep extends NodeStep {
     }
 
     /** Completes the step if the replica is linked to this master and no other. */
-    protected void confirm(NodeInfo ofReplica) {
-        view(replica, view -> confirm(itself(view, replica).masterId().equals(Optional.of(master))));
+    private void confirm(NodeInfo ofReplica) {
+        if (context().isCluster()) {
+            view(replica, view -> confirm(itself(view, replica).masterId().equals(Optional.of(master))));
+        } else {
+            confirm(ServerRole.follows(ofReplica, addressOf(master)));
+        }
     }
 
-    protected final void confirm(boolean follows) {
+    private void confirm(boolean follows) {
         if (follows) {
             complete();
         } else {

@@ -1,0 +1,233 @@
+package org.clusterarium.model.operation;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * MIGRATE to one server: its words, how many keys it takes, and what its reply means.
+ *
+ * @param target the address at which the source reaches the target
+ * @param login the words {@code AUTH2 user password} or {@code AUTH password}; empty for none
+ */
+public record MigrateCommand(NodeAddress target, List<byte[]> login) {
+    /** Stands for the reply to keys that were not sent, because their target has just kept the source waiting. It must give a sign of life first. */
+    public static final NodeReply WITHHELD = new NodeReply.Failure("WITHHELD the target is silent");
+
+    /** What MIGRATE puts before an error that comes from the target ({@code cluster.c}, migrateCommand). */
+    private static final String FROM_TARGET = "ERR Target instance replied with error: ";
+
+    /**
+     * The command for some keys.
+     *
+     * @param database of the target
+     * @param timeoutMillis for which the source waits for the target
+     * @param options such as COPY and REPLACE
+     */
+    public NodeCommand of(List<byte[]> keys, int database, int timeoutMillis, List<String> options) {
+        List<byte[]> words = new ArrayList<>();
+        Stream.concat(Stream.of("MIGRATE", target.host(), target.port(), "", database, timeoutMillis), options.stream())
+                .forEach(word -> words.add(word.toString().getBytes(StandardCharsets.UTF_8)));
+        words.addAll(login);
+        words.add("KEYS".getBytes(StandardCharsets.UTF_8));
+        words.addAll(keys);
+        return NodeCommand.ofBytes(words);
+    }
+
+    /** The code of an error such as {@code MOVED}, also if the source only passes it on from the target; empty for other replies. */
+    public static String errorCode(NodeReply reply) {
+        if (!(reply instanceof NodeReply.Failure error)) {
+            return "";
+        }
+        return isFromTarget(error)
+                ? new NodeReply.Failure(error.message().substring(FROM_TARGET.length())).code()
+                : error.code();
+    }
+
+    static boolean isFromTarget(NodeReply reply) {
+        return reply.complaint().startsWith(FROM_TARGET);
+    }
+
+    /** Whether a node was waited for as long as a reply may take. A connection that fails at once is no timeout. */
+    public static boolean isTimeout(NodeReply reply) {
+        return reply instanceof NodeReply.Unreachable lost
+                ? lost.kind() == TroubleKind.NO_ANSWER
+                : Outcome.of(reply) == Outcome.TIMED_OUT;
+    }
+
+    /** What a reply to MIGRATE means, or to the commands around it. */
+    public enum Outcome {
+        OK,
+        /** The source has released the slot, and sends clients to the target. */
+        RELEASED,
+        /** The relay has not moved the slot, and all is as before. */
+        DECLINED,
+        /** The target has a key of this name already. */
+        KEY_EXISTS,
+        /** Source and target did not finish in time; some keys may be at both. */
+        TIMED_OUT,
+        /** The node is loading or busy, or the cluster is down. Valkey 8 and later also refuse SETSLOT while replicas are late to take it. */
+        TRY_AGAIN,
+        /** The node refused for good. */
+        REFUSED,
+        /** It may or may not have been done. */
+        NO_REPLY,
+        /** See {@link MigrateCommand#WITHHELD}. */
+        NOT_SENT;
+
+        public static Outcome of(NodeReply reply) {
+            if (reply.isOk()) {
+                return reply.equals(SlotRelay.KEYS_LEFT) ? RELEASED : OK;
+            }
+            if (!reply.answered()) {
+                return NO_REPLY;
+            }
+            return switch (errorCode(reply)) {
+                case "ASK" -> RELEASED;
+                case "BUSYKEY" -> KEY_EXISTS;
+                case "IOERR" -> TIMED_OUT;
+                case "LOADING", "BUSY", "CLUSTERDOWN", "MASTERDOWN", "TRYAGAIN", "NOREPLICAS" -> TRY_AGAIN;
+                default -> reply.equals(SlotRelay.DECLINED) ? DECLINED : reply.equals(WITHHELD) ? NOT_SENT : REFUSED;
+            };
+        }
+    }
+
+    /**
+     * Between what a batch may vary.
+     *
+     * @param fewKeys that a batch has at least, as long as they take no longer than {@code mostMicros}
+     * @param listedKeys most keys that are listed of a slot at once
+     * @param targetMicros what a batch should take, microseconds: that long no client of the source is served
+     */
+    public record BatchLimits(
+            int firstKeys,
+            int fewKeys,
+            int mostKeys,
+            int listedKeys,
+
+            long targetMicros,
+            long mostMicros,
+            int leastTimeoutMillis,
+            int mostTimeoutMillis) {
+        /**
+         * A pause of 1 ms is hardly seen. The timeout begins far below redis-cli's 60 s: while a source waits for a target that hangs it serves no client, not
+         * even the cluster bus, and would be taken for dead itself. A big key gets more time with each attempt.
+         */
+        public static final BatchLimits DEFAULT = new BatchLimits(100, 32, 5_000, 1_000, 1_000, 20_000, 1_000, 960_000);
+    }
+
+    /**
+     * How many keys one MIGRATE takes, or several that are sent together, and for how long it may last. While they run the source serves no client, so
+     * the size follows the time that the last ones took: halfway between quick and unnoticed. Immutable.
+     *
+     * @param keys of the next batch, at least 1
+     * @param timeoutMillis of the next batch
+     */
+    public record BatchSize(BatchLimits limits, int keys, int timeoutMillis) {
+        private static final int SHRINKAGE = 4;
+        private static final int GROWTH = 2;
+
+        public static final BatchSize FIRST = of(BatchLimits.DEFAULT);
+
+        /** The first batch. */
+        public static BatchSize of(BatchLimits limits) {
+            return new BatchSize(limits, limits.firstKeys(), limits.leastTimeoutMillis());
+        }
+
+        /**
+         * After a batch that went well.
+         *
+         * @param moved keys of the batch
+         * @param micros that it took, microseconds
+         */
+        public BatchSize after(int moved, long micros) {
+            long wanted = keys;
+            if (micros > limits.targetMicros()) {
+                long unnoticed = moved * limits.targetMicros() / micros;
+                // a machine that is busy with something else makes everything slow: that is no reason for batches of a
+                // few
+                // keys
+                long few = Math.min(limits.fewKeys(), moved * limits.mostMicros() / micros);
+                wanted = Math.min(keys, Math.max(1, Math.max(unnoticed, few)));
+            } else if (moved >= keys / GROWTH && micros * GROWTH <= limits.targetMicros()) {
+                wanted = (long) keys * GROWTH;
+            }
+
+            return with(wanted, timeoutMillis);
+        }
+
+        /** How many of so many keys go next: equal shares, and no rest that is not worth a command. */
+        public int share(int left) {
+            int shares = Math.max(1, (left + keys / GROWTH) / keys);
+            return (left + shares - 1) / shares;
+        }
+
+        /** After a batch that was not done in time: a key may be big, so fewer keys, and more time. */
+        public BatchSize afterTimeout() {
+            return with(keys / SHRINKAGE, (long) timeoutMillis * GROWTH);
+        }
+
+        private BatchSize with(long wantedKeys, long wantedTimeout) {
+            return new BatchSize(limits, (int) Math.max(1, Math.min(limits.mostKeys(), wantedKeys)), (int)
+                    Math.max(limits.leastTimeoutMillis(), Math.min(limits.mostTimeoutMillis(), wantedTimeout)));
+        }
+    }
+
+    /**
+     * Keys that MIGRATE takes long for: each goes alone, and with time enough. With others in one command, none of them would arrive in time.
+     *
+     * @param bytes that the source needs for them
+     */
+    public record BigKeys(Map<ByteBuffer, Long> bytes) {
+        public static final BigKeys NONE = new BigKeys(Map.of());
+
+        /** From here on a key is big: source and target serve no client for some 50 ms. */
+        public static final long LEAST_BYTES = 8 << 20;
+
+        /** Far below what was measured ({@code MoveRates}), for machines that are slow or busy with something else. */
+        private static final long BYTES_PER_MILLI = 5_000;
+
+        public BigKeys {
+            bytes = Map.copyOf(bytes);
+        }
+
+        /** Whether none of the keys is big. */
+        boolean spares(List<byte[]> keys) {
+            return bytes.isEmpty() || keys.stream().noneMatch(this::isBig);
+        }
+
+        /** How many keys go together, from the first of a list. */
+        int together(List<byte[]> keys, int most) {
+            int end = Math.min(most, keys.size());
+            if (bytes.isEmpty() || isBig(keys.get(0))) {
+                return bytes.isEmpty() ? end : 1;
+            }
+            int together = 1;
+            while (together < end && !isBig(keys.get(together))) {
+                together++;
+            }
+            return together;
+        }
+
+        private boolean isBig(byte[] key) {
+            return bytes.containsKey(ByteBuffer.wrap(key));
+        }
+
+        /** How long MIGRATE may take for keys that go together, in milliseconds; longer after each time that it was not enough. */
+        int timeoutMillis(List<byte[]> keys, BatchSize size) {
+            long own = bytes.isEmpty() ? 0 : bytes.getOrDefault(ByteBuffer.wrap(keys.get(0)), 0L) / BYTES_PER_MILLI;
+            long factor = size.timeoutMillis() / size.limits().leastTimeoutMillis();
+            return (int) Math.min(size.limits().mostTimeoutMillis(), Math.max(size.timeoutMillis(), own * factor));
+        }
+    }
+}

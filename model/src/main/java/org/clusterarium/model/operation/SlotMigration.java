@@ -1,0 +1,380 @@
+package org.clusterarium.model.operation;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.operation.MigrateCommand.Outcome;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a reshard sends for one slot, unless the servers move it by themselves ({@link AtomicMove}). A state machine: {@link #next} has every command, and
+ * {@link #answered} takes the replies. The order keeps every key where clients find it ({@code redis-cli.c}, clusterManagerMoveSlot):
+ *
+ * <ol>
+ *   <li>{@code CLUSTER SETSLOT IMPORTING} to the target, so that it lets redirected clients in.
+ *   <li>{@code CLUSTER SETSLOT MIGRATING} to the source.
+ *   <li>{@code CLUSTER GETKEYSINSLOT} and {@code MIGRATE} to the source, until all its databases are empty at once: MOVE takes keys from one to another.
+ *   <li>{@code CLUSTER SETSLOT NODE} to the target first, so that the slot always has an owner. Then to the source, then to the other masters.
+ * </ol>
+ *
+ * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. Every command may be repeated, so a lost reply does no harm.
+ */
+public final class SlotMigration {
+    private enum Phase {
+        OPEN_TARGET,
+        LIST_FEW,
+        RELAY,
+        PROBE,
+        PROBE_AGAIN,
+        LIST_COPIES,
+        DROP_COPIES,
+        OPEN_SOURCE,
+        LIST,
+        MIGRATE,
+        LIST_LEFT,
+        LIST_IN_THE_WAY,
+        CHECK_TARGET,
+        TELL_TARGET,
+        TELL_SOURCE,
+        TELL_OTHERS,
+        DONE,
+        FAILED
+    }
+
+    /**
+     * The nodes of a move.
+     *
+     * @param others all other masters. One that is not reached learns of the new owner by the bus.
+     * @param migrate sends keys from the source to the target
+     */
+    public record Nodes(NodeId source, NodeId target, List<NodeId> others, MigrateCommand migrate) {}
+
+    /**
+     * Commands that must arrive together at one node.
+     *
+     * @param commands none if the keys go by {@link SlotRelay}
+     * @param decisive index of the command whose reply counts, unless one before it fails
+     * @param keys that travel; empty for other requests
+     * @param attempt how many have failed before; the sender waits longer before each
+     */
+    public record Request(
+            int slot, NodeId node, List<NodeCommand> commands, int decisive, List<byte[]> keys, int attempt) {
+        public boolean isRelay() {
+            return commands.isEmpty();
+        }
+    }
+
+    private final int slot;
+    private final NodeId source;
+    private final NodeId target;
+    private final List<NodeId> others;
+    private final MigrateCommand migrate;
+    private final MoveOptions options;
+    private Phase phase;
+    /** Of the keys that were listed. */
+    private int database;
+
+    private boolean isImporting;
+    private int told;
+    private int attempt;
+    private int movedKeys;
+    private boolean mayHaveCopies;
+    private final boolean mayRelay;
+    private List<byte[]> listed = List.of();
+    /** Databases whose keys were listed since the last ones left, and the first answer that was no list. */
+    private int lists;
+
+    private Optional<NodeReply> trouble = Optional.empty();
+    private int batch;
+    private @Nullable Reason failure;
+
+    SlotMigration(int slot, Nodes ends, SlotSituation situation, MoveOptions options) {
+        this.slot = slot;
+        this.source = ends.source();
+        this.target = ends.target();
+        this.others = ends.others();
+        this.migrate = ends.migrate();
+        this.options = options;
+        // a resumed move finds copies that the one before left behind
+        boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
+        mayHaveCopies = isOpen && options.ownCopies();
+        mayRelay = options.relay() && !options.replace() && options.databases() == 1 && !isOpen;
+        phase = switch (situation) {
+            case COPYING -> options.relayed() ? Phase.LIST_COPIES : Phase.OPEN_TARGET;
+            case FRESH, OPEN -> Phase.OPEN_TARGET;
+            case TARGET_TOLD -> Phase.TELL_SOURCE;
+            case SOURCE_TOLD -> Phase.TELL_TARGET;
+            case MOVED -> others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
+            case ELSEWHERE -> Phase.FAILED;
+        };
+        failure = phase == Phase.FAILED ? Reason.of(PlanObstacle.SLOT_TAKEN) : null;
+    }
+
+    int slot() {
+        return slot;
+    }
+
+    boolean isDone() {
+        return phase == Phase.DONE;
+    }
+
+    /** Why it cannot go on, empty while it can. */
+    Optional<Reason> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Whether the next request tells the target for the first time, which still bears the mark of the import that this move has set. */
+    boolean tellsImporter() {
+        return phase == Phase.TELL_TARGET && isImporting && attempt == 0;
+    }
+
+    /** Keys that arrived so far. */
+    int movedKeys() {
+        return movedKeys;
+    }
+
+    /**
+     * What to send now: one request, or one for each database or other master; none at the end.
+     *
+     * @param quietly whether the target closes the import before it takes the slot. An importing target raises its epoch and tells every node
+     *     ({@code cluster.c}, clusterCommand), and each of them looks through all slots. Only the first slot of a step and the last of a wave need that.
+     */
+    List<Request> next(BatchSize size, boolean quietly) {
+        int most = size.limits().listedKeys();
+        return switch (phase) {
+            case OPEN_TARGET -> to(target, setSlot("IMPORTING", source));
+            case OPEN_SOURCE -> to(source, setSlot("MIGRATING", target));
+            case LIST ->
+                IntStream.range(0, options.databases())
+                        .mapToObj(one -> listKeys(source, one, most))
+                        .toList();
+            case MIGRATE -> List.of(migrateBatch(size));
+            // after a timeout: if the target hangs, no further MIGRATE shall wait for it
+            case CHECK_TARGET -> to(target, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
+            case TELL_TARGET ->
+                quietly
+                        ? to(
+                                target,
+                                NodeCommand.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"),
+                                setSlot("NODE", target))
+                        : to(target, setSlot("NODE", target));
+            case TELL_SOURCE -> to(source, setSlot("NODE", target));
+            case TELL_OTHERS ->
+                others.stream()
+                        .flatMap(other -> to(other, setSlot("NODE", target)).stream())
+                        .toList();
+            // after BUSYKEY: finds a key that both ends have
+            case LIST_LEFT -> List.of(listKeys(source, database, most));
+            case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + most));
+            case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MOST_KEYS + 1));
+            case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
+            // A relay without a reply may still wait at the source, until that has answered twice.
+            // The answer is ASK if the slot was released.
+            case PROBE, PROBE_AGAIN -> to(source, NodeCommand.ofKey("EXISTS", listed.getFirst()));
+            case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MOST_KEYS));
+            case DROP_COPIES -> to(target, SlotRelay.drop(listed).toArray(NodeCommand[]::new));
+            case DONE, FAILED -> List.of();
+        };
+    }
+
+    private NodeCommand setSlot(String state, NodeId node) {
+        return NodeCommand.of("CLUSTER", "SETSLOT", Integer.toString(slot), state, node.value());
+    }
+
+    private Request listKeys(NodeId node, int from, int most) {
+        return in(
+                from,
+                node,
+                NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most)),
+                List.of());
+    }
+
+    private Request migrateBatch(BatchSize size) {
+        batch = options.bigKeys().together(listed, size.share(listed.size()));
+        List<byte[]> keys = listed.subList(0, batch);
+        List<String> how = isReplacing() ? List.of("REPLACE") : List.of();
+        return in(database, source, migrate.of(keys, database, options.bigKeys().timeoutMillis(keys, size), how), keys);
+    }
+
+    private boolean isReplacing() {
+        return options.replace() || mayHaveCopies;
+    }
+
+    private List<Request> to(NodeId node, NodeCommand... commands) {
+        return List.of(new Request(slot, node, List.of(commands), commands.length - 1, List.of(), attempt));
+    }
+
+    /** Connections are shared, so they return to the first database. */
+    private Request in(int number, NodeId node, NodeCommand command, List<byte[]> keys) {
+        List<NodeCommand> commands = number == 0
+                ? List.of(command)
+                : List.of(NodeCommand.of("SELECT", Integer.toString(number)), command, NodeCommand.of("SELECT", "0"));
+        return new Request(slot, node, commands, number == 0 ? 0 : 1, keys, attempt);
+    }
+
+    /** @param reply to the first request whose reply is awaited */
+    void answered(NodeReply reply) {
+        boolean isList = switch (phase) {
+            case LIST, LIST_FEW, LIST_COPIES, LIST_LEFT, LIST_IN_THE_WAY -> true;
+            default -> false;
+        };
+        // what is no list must never count as an empty one
+        NodeReply answer = isList && reply.isOk() && !(reply instanceof NodeReply.Sequence)
+                ? new NodeReply.Failure("CLUSTER GETKEYSINSLOT answered with something else than a list")
+                : reply;
+        if (phase != Phase.LIST) {
+            settle(answer);
+            return;
+        }
+        gather(answer);
+        if (lists == options.databases()) {
+            lists = 0;
+            settle(trouble.orElse(answer));
+        }
+    }
+
+    /** The keys of the first database that has any leave next. */
+    private void gather(NodeReply answer) {
+        if (lists == 0) {
+            listed = List.of();
+            trouble = Optional.empty();
+        }
+        if (!answer.isOk()) {
+            trouble = trouble.or(() -> Optional.of(answer));
+        } else if (listed.isEmpty()) {
+            listed = answer.texts();
+            database = lists;
+        }
+        lists++;
+    }
+
+    private void settle(NodeReply answer) {
+        Outcome outcome = Outcome.of(answer);
+        // a source that has lost its last slot may be a replica already: nothing is left to tell it
+        boolean isEmptied = phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
+        if (phase == Phase.LIST_LEFT || phase == Phase.LIST_IN_THE_WAY) {
+            nameForeignKey(answer.texts());
+        } else if (phase == Phase.TELL_OTHERS) {
+            told++;
+            phase = told == others.size() ? Phase.DONE : phase;
+        } else if (outcome == Outcome.OK || outcome == Outcome.DECLINED || outcome == Outcome.RELEASED || isEmptied) {
+            // a list that was read is no progress: the batch of which it is the beginning may fail again and again
+            attempt = phase == Phase.LIST || phase == Phase.CHECK_TARGET ? attempt : 0;
+            proceed(answer, outcome);
+        } else if (outcome == Outcome.NOT_SENT) {
+            // no attempt of ours, but a pause: a target that was taken for dead may have to learn first that it is no
+            // master any more, and what it took until then would be lost
+            attempt = Math.max(1, attempt);
+            phase = phase == Phase.RELAY ? Phase.OPEN_TARGET : Phase.CHECK_TARGET;
+        } else if (outcome == Outcome.REFUSED) {
+            boolean isLetGo = MigrateCommand.isFromTarget(answer)
+                    && MigrateCommand.errorCode(answer).equals("MOVED");
+            fail(isLetGo ? Reason.of(PlanObstacle.TAKES_NO_KEYS, target) : saidByNode(answer));
+        } else if (outcome == Outcome.KEY_EXISTS && !isReplacing()) {
+            // MIGRATE does not tell which key: those of the others that it took are at the target only
+            phase = Phase.LIST_LEFT;
+        } else {
+            retry(answer, outcome);
+        }
+    }
+
+    private void proceed(NodeReply answer, Outcome outcome) {
+        switch (phase) {
+            case OPEN_TARGET -> phase = mayRelay ? Phase.LIST_FEW : Phase.OPEN_SOURCE;
+            case LIST_FEW -> {
+                listed = answer.texts();
+                boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MOST_KEYS;
+                phase = isFew && options.bigKeys().spares(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
+            }
+            case RELAY -> relayed(outcome, Phase.OPEN_SOURCE);
+            case PROBE -> phase = Phase.PROBE_AGAIN;
+            case PROBE_AGAIN -> relayed(outcome, Phase.LIST_COPIES);
+            case LIST_COPIES -> {
+                listed = answer.texts();
+                phase = listed.isEmpty() ? Phase.OPEN_SOURCE : Phase.DROP_COPIES;
+            }
+            case DROP_COPIES -> phase = Phase.LIST_COPIES;
+            case OPEN_SOURCE -> {
+                isImporting = true;
+                phase = Phase.LIST;
+            }
+            case CHECK_TARGET -> phase = Phase.LIST;
+            case LIST -> phase = listed.isEmpty() ? Phase.TELL_TARGET : Phase.MIGRATE;
+            case MIGRATE -> {
+                movedKeys += batch;
+                listed = listed.subList(batch, listed.size());
+                phase = listed.isEmpty() ? Phase.LIST : Phase.MIGRATE;
+            }
+            case TELL_TARGET -> phase = Phase.TELL_SOURCE;
+            case TELL_SOURCE -> phase = others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
+            case TELL_OTHERS, DONE, FAILED -> throw new IllegalStateException("No answer is awaited: " + phase);
+        }
+    }
+
+    /** @param otherwise comes next if the source has not released the slot */
+    private void relayed(Outcome outcome, Phase otherwise) {
+        boolean isEmpty = phase == Phase.RELAY && outcome == Outcome.OK;
+        isImporting = isEmpty || outcome == Outcome.RELEASED;
+        movedKeys += isImporting ? listed.size() : 0;
+        phase = isEmpty ? Phase.TELL_TARGET : isImporting ? Phase.LIST : otherwise;
+    }
+
+    /** One that both ends have, so that the user can look at it. */
+    private void nameForeignKey(List<byte[]> found) {
+        if (phase == Phase.LIST_LEFT) {
+            listed = found;
+            phase = Phase.LIST_IN_THE_WAY;
+            return;
+        }
+        Set<ByteBuffer> atTarget = found.stream().map(ByteBuffer::wrap).collect(Collectors.toSet());
+        fail(Reason.of(
+                PlanObstacle.FOREIGN_KEY,
+                PlanObstacle.oneIs(listed.stream()
+                        .filter(key -> atTarget.contains(ByteBuffer.wrap(key)))
+                        .findFirst())));
+    }
+
+    private void retry(NodeReply answer, Outcome outcome) {
+        attempt += outcome == Outcome.NO_REPLY && MigrateCommand.isTimeout(answer)
+                ? Math.max(1, options.attempts() / 2)
+                : 1;
+        Reason reason = switch (outcome) {
+            case KEY_EXISTS -> Reason.of(PlanObstacle.BUSY_AGAIN);
+            case TRY_AGAIN -> Reason.said(answer);
+            case NO_REPLY -> saidByNode(answer);
+            default -> Reason.of(PlanObstacle.MOVE_TOO_SLOW);
+        };
+        if (phase == Phase.MIGRATE) {
+            // what was not confirmed may have arrived: its copies are ours, and older than what the source has
+            mayHaveCopies |= outcome != Outcome.TRY_AGAIN;
+            phase = outcome == Outcome.TIMED_OUT ? Phase.CHECK_TARGET : Phase.LIST;
+        }
+        phase = phase == Phase.RELAY ? Phase.PROBE : phase;
+        if (attempt >= options.attempts()) {
+            fail(Reason.of(PlanObstacle.ATTEMPTS, reason, attempt));
+        }
+    }
+
+    private Reason saidByNode(NodeReply answer) {
+        PlanObstacle who = switch (phase) {
+            case OPEN_TARGET, CHECK_TARGET, TELL_TARGET, LIST_COPIES, DROP_COPIES -> PlanObstacle.TARGET_SAYS;
+            default -> PlanObstacle.SOURCE_SAYS;
+        };
+        return Reason.of(who, Reason.said(answer));
+    }
+
+    private void fail(Reason reason) {
+        failure = reason;
+        phase = Phase.FAILED;
+    }
+}
