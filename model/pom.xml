@@ -27,6 +27,7 @@
                 <include>org/clusterarium/model/deployment/NodeCommand.java</include>
                 <include>org/clusterarium/model/deployment/NodeReply.java</include>
                 <include>org/clusterarium/model/deployment/ProcessState.java</include>
+                <include>org/clusterarium/model/deployment/RespReader.java</include>
                 <include>org/clusterarium/model/deployment/Trouble.java</include>
                 <include>org/clusterarium/model/text/PlainText.java</include>
                 <include>org/clusterarium/model/deployment/SecretParameters.java</include>

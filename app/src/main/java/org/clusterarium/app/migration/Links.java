@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
@@ -43,7 +43,7 @@ final class Links implements AutoCloseable {
     private final Side side;
     private final String purpose;
     private final Supplier<List<Command>> greeting;
-    private final Map<NodeAddress, ServerConnection> open = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, DirectSocket> open = new ConcurrentHashMap<>();
 
     /** @param purpose the command that the audit log gets for each connection */
     Links(Side side, String purpose) {
@@ -57,8 +57,8 @@ final class Links implements AutoCloseable {
         this.greeting = greeting;
     }
 
-    private ServerConnection to(NodeAddress server) {
-        ServerConnection connection = open.get(server);
+    private DirectSocket to(NodeAddress server) {
+        DirectSocket connection = open.get(server);
         if (connection == null) {
             connection = side.connect(server, purpose);
             open.put(server, connection);
@@ -84,12 +84,8 @@ final class Links implements AutoCloseable {
             }
             for (Map.Entry<NodeAddress, List<Command>> entry : commands.entrySet()) {
                 current = entry.getKey();
-                ServerConnection connection = to(current);
-                List<NodeReply> own = new ArrayList<>(entry.getValue().size());
-                while (own.size() < entry.getValue().size()) {
-                    own.add(connection.reply());
-                }
-                replies.put(current, own);
+
+                replies.put(current, to(current).replies(entry.getValue().size()));
             }
             return replies;
         } catch (IOException e) {
@@ -98,7 +94,7 @@ final class Links implements AutoCloseable {
         }
     }
 
-    private static void write(ServerConnection connection, List<Command> commands) throws IOException {
+    private static void write(DirectSocket connection, List<Command> commands) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
         commands.forEach(command -> command.writeTo(buffer));
         long patience = PATIENCE_MILLIS + buffer.length() / BYTES_PER_MILLI;
@@ -134,14 +130,14 @@ final class Links implements AutoCloseable {
 
     /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
     void change(Map<NodeAddress, List<Command>> commands) {
-        try {
-            commands.forEach((server, own) -> own.forEach(command -> to(server)
-                    .log(NodeCommand.ofBytes(IntStream.range(0, command.size())
+        commands.forEach((server, own) -> own.forEach(command -> {
+            to(server);
+            side.log(
+                    server,
+                    NodeCommand.ofBytes(IntStream.range(0, command.size())
                             .mapToObj(command::word)
-                            .toList()))));
-        } catch (IllegalStateException e) {
-            throw Side.notLogged(e);
-        }
+                            .toList()));
+        }));
         exchange(commands).forEach((server, replies) -> {
             List<Command> own = Objects.requireNonNull(commands.get(server));
             IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));

@@ -8,7 +8,8 @@ import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.DirectSocket;
+import org.clusterarium.app.servers.RdbDownload;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
@@ -44,7 +45,7 @@ final class Receiver implements AutoCloseable {
     private final Side source;
     private final NodeAddress master;
     private final Streams streams;
-    private volatile Optional<ServerConnection> connection = Optional.empty();
+    private volatile Optional<DirectSocket> connection = Optional.empty();
     private volatile boolean isClosed;
     private Command acknowledgement = ACK;
 
@@ -62,7 +63,7 @@ final class Receiver implements AutoCloseable {
      */
     void run(Optional<Spool> earlier) {
         SlotSet before = source.last().stableAt(master);
-        try (ServerConnection link = source.connect(master, "PSYNC")) {
+        try (DirectSocket link = source.connect(master, "PSYNC")) {
             connection = Optional.of(link);
             String[] answer = askToFollow(link, earlier).split(" ", -1);
             boolean isFull = answer[0].equals("+FULLRESYNC");
@@ -100,7 +101,7 @@ final class Receiver implements AutoCloseable {
         throw new IOException("The server is no master any more");
     }
 
-    private String askToFollow(ServerConnection link, Optional<Spool> earlier) throws IOException {
+    private String askToFollow(DirectSocket link, Optional<Spool> earlier) throws IOException {
         link.patience(SILENCE_MILLIS);
         // without this version, Valkey 9 cannot send hashes whose fields expire. Other servers refuse the option
         send(link, Command.of("REPLCONF", "capa", "eof", "capa", "psync2"), Command.of("REPLCONF", "version", "9.0.0"));
@@ -133,15 +134,15 @@ final class Receiver implements AutoCloseable {
         return answer;
     }
 
-    static void send(ServerConnection link, Command... commands) throws IOException {
+    static void send(DirectSocket link, Command... commands) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
         List.of(commands).forEach(command -> command.writeTo(buffer));
         link.write(buffer);
     }
 
-    private void download(ServerConnection link, Spool spool) throws IOException {
+    private void download(DirectSocket link, Spool spool) throws IOException {
         try (FileChannel file = OwnerOnly.append(spool.snapshot())) {
-            long bytes = link.snapshot(new OutputStream() {
+            long bytes = new RdbDownload(link, master).receive(new OutputStream() {
                 @Override
                 public void write(int one) {
                     write(new byte[] {(byte) one}, 0, 1);
@@ -162,7 +163,7 @@ final class Receiver implements AutoCloseable {
         }
     }
 
-    private void follow(ServerConnection link, Spool spool) throws IOException {
+    private void follow(DirectSocket link, Spool spool) throws IOException {
         link.patience(READ_MILLIS);
         byte[] buffer = new byte[BUFFER_BYTES];
         long began = Pace.millis();
@@ -176,7 +177,7 @@ final class Receiver implements AutoCloseable {
                 acknowledged = now;
             }
             try {
-                int read = link.read(buffer);
+                int read = link.read(buffer, 0, buffer.length);
                 if (read < 0) {
                     throw new IOException("the server closed the connection");
                 }
@@ -207,6 +208,6 @@ final class Receiver implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        connection.ifPresent(ServerConnection::close);
+        connection.ifPresent(DirectSocket::close);
     }
 }

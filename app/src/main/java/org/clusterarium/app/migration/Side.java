@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.DirectSocket;
+import org.clusterarium.app.servers.FailureText;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -136,7 +137,7 @@ public final class Side {
     }
 
     /** @param purpose the command that the audit log gets */
-    ServerConnection connect(NodeAddress server, String purpose) {
+    DirectSocket connect(NodeAddress server, String purpose) {
         try {
             return gateway.forMigration(server, NodeCommand.of(purpose));
         } catch (IOException e) {
@@ -146,13 +147,22 @@ public final class Side {
         }
     }
 
+    /** Writes a command into the audit log, before it is sent. */
+    void log(NodeAddress server, NodeCommand command) {
+        try {
+            gateway.log(server, command);
+        } catch (IllegalStateException e) {
+            throw notLogged(e);
+        }
+    }
+
     /** The audit log cannot be written, so nothing may be changed. */
-    static MigrationException notLogged(IllegalStateException failure) {
+    private static MigrationException notLogged(IllegalStateException failure) {
         return new MigrationException(Kind.NOT_LOGGED, String.valueOf(failure.getMessage()));
     }
 
     static MigrationException lost(NodeAddress server, IOException failure) {
-        NodeReply why = ServerConnection.why(failure);
+        NodeReply why = FailureText.reply(failure);
         return why instanceof NodeReply.Failure refusal
                         && Set.of("WRONGPASS", "NOAUTH").contains(refusal.code())
                 ? MigrationException.answered(server, "AUTH", refusal)

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.clusterarium.app.servers.ServerConnection;
+import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
@@ -114,7 +114,7 @@ final class Switch {
                         .orElse(1)
                 == 1;
         if (!isActive.getAsBoolean()) {
-            try (ServerConnection link = target.side().connect(master, "PSYNC")) {
+            try (DirectSocket link = target.side().connect(master, "PSYNC")) {
                 Receiver.send(link, Command.of("REPLCONF", "capa", "eof"));
                 // a server refuses PSYNC while it has an answer to send
                 link.reply();

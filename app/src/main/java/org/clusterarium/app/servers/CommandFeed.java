@@ -1,10 +1,8 @@
 package org.clusterarium.app.servers;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -21,8 +19,7 @@ final class CommandFeed {
     static NodeReply of(GatewayOptions options, NodeAddress node, Duration most, WorkGateway.Taker taker)
             throws IOException {
         try (DirectSocket socket = DirectSocket.open(options, node)) {
-            socket.write(List.of(MONITOR));
-            NodeReply reply = socket.reply();
+            NodeReply reply = socket.ask(MONITOR);
             if (reply.isOk()) {
                 hear(socket, System.nanoTime() + most.toNanos(), taker);
             }
@@ -31,14 +28,14 @@ final class CommandFeed {
     }
 
     private static void hear(DirectSocket socket, long untilNanos, WorkGateway.Taker taker) throws IOException {
-        InputStream in = socket.in();
+
         byte[] buffer = new byte[BUFFER_BYTES];
         int read = 0;
         long left = untilNanos - System.nanoTime();
         while (read >= 0 && taker.take(buffer, read) && left > 0) {
             socket.patience(1 + TimeUnit.NANOSECONDS.toMillis(left));
             try {
-                read = in.read(buffer, 0, buffer.length);
+                read = socket.read(buffer, 0, buffer.length);
             } catch (SocketTimeoutException silence) {
                 return;
             }

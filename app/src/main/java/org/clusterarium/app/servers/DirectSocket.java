@@ -5,37 +5,48 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.clusterarium.app.servers.DataSource.KeyWriter;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
 
-/** A connection to a server for one thread that waits for its answers: for what needs no more, and has no time for more. */
-final class DirectSocket implements KeyWriter {
+/** A blocking connection to a server, for one thread. Any thread may close it. Only {@link ServerGateway} hands one to other packages. */
+public final class DirectSocket implements KeyWriter {
     /** Where MIGRATE has its timeout in milliseconds. */
     private static final int MIGRATE_TIMEOUT = 5;
 
     private static final int PINGS = 5;
-    private static final List<NodeCommand> PING = List.of(NodeCommand.of("PING"));
+    private static final NodeCommand PING = NodeCommand.of("PING");
 
     private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,9}");
 
+    private final String name;
     private final Socket socket;
-    private final RespReplyReader in;
+    private final InputStream in;
+    private final RespReader reader = new RespReader();
+    private long patienceNanos;
     private boolean forgets;
     private long roundTripNanos;
 
-    private DirectSocket(NodeAddress node, Socket socket, int patienceMillis) throws IOException {
+    private DirectSocket(NodeAddress node, Socket socket) throws IOException {
+        this.name = node.hostAndPort();
         this.socket = socket;
-        this.in = new RespReplyReader(socket.getInputStream(), node, patienceMillis);
+        this.in = socket.getInputStream();
     }
 
     /**
@@ -44,11 +55,7 @@ final class DirectSocket implements KeyWriter {
      * @param node where it is reached
      */
     static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
-        Optional<TroubleException> unusable = TlsMaterial.trouble(options.tls());
-        if (unusable.isPresent()) {
-            throw unusable.get();
-        }
-        InetSocketAddress way = way(options, node);
+        InetSocketAddress way = await(options.route(node));
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
@@ -57,8 +64,9 @@ final class DirectSocket implements KeyWriter {
             int patience = (int) options.limits().connectTimeout().toMillis();
             connect(socket, resolved, patience);
             socket.setSoTimeout(patience);
-            DirectSocket direct = new DirectSocket(
-                    node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket, patience);
+            DirectSocket direct =
+                    new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
+            direct.patience(patience);
             direct.logIn(node, options.secrets());
             return direct;
         } catch (IOException e) {
@@ -67,11 +75,11 @@ final class DirectSocket implements KeyWriter {
         }
     }
 
-    private static InetSocketAddress way(GatewayOptions options, NodeAddress node) throws IOException {
+    private static <T> T await(CompletionStage<T> stage) throws IOException {
         try {
-            return options.tunnel().route(node).toCompletableFuture().join();
-        } catch (CompletionException none) {
-            throw none.getCause() instanceof IOException why ? why : new IOException(none);
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException failed) {
+            throw Failures.cause(failed) instanceof IOException why ? why : new IOException(failed);
         }
     }
 
@@ -99,28 +107,11 @@ final class DirectSocket implements KeyWriter {
     private void logIn(NodeAddress node, SecretSupplier secrets) throws IOException {
         Optional<NodeSecret> usual = secrets.secretFor(node);
         if (usual.isPresent() && secrets.isDoubtful(node)) {
-            write(PING);
-            usual.get().requireWanted(reply());
+            usual.get().requireWanted(ask(PING));
         }
-        Optional<NodeSecret> secret = whenConfirmed(node, secrets);
+        Optional<NodeSecret> secret = await(secrets.confirmedFor(node));
         if (secret.isPresent()) {
-            String password = new String(secret.get().password());
-            NodeCommand command = secret.get()
-                    .user()
-                    .map(user -> NodeCommand.of("AUTH", user, password))
-                    .orElse(NodeCommand.of("AUTH", password));
-            write(List.of(command));
-            if (reply() instanceof NodeReply.Failure refused) {
-                throw new LoginRefusedException(refused);
-            }
-        }
-    }
-
-    private static Optional<NodeSecret> whenConfirmed(NodeAddress node, SecretSupplier secrets) throws IOException {
-        try {
-            return secrets.confirmedFor(node).toCompletableFuture().join();
-        } catch (CompletionException refused) {
-            throw refused.getCause() instanceof IOException told ? told : new IOException(refused);
+            NodeSecret.requireAccepted(ask(secret.get().command()));
         }
     }
 
@@ -134,8 +125,8 @@ final class DirectSocket implements KeyWriter {
     }
 
     /** @param millis between two bytes, at least 1; twice that for a whole reply, and what a slow network needs for a long one */
-    void patience(long millis) throws IOException {
-        in.patience(millis);
+    public void patience(long millis) throws IOException {
+        patienceNanos = TimeUnit.MILLISECONDS.toNanos(millis);
         socket.setSoTimeout((int) Math.min(Integer.MAX_VALUE, millis));
     }
 
@@ -144,8 +135,7 @@ final class DirectSocket implements KeyWriter {
         long shortest = roundTripNanos == 0 ? Long.MAX_VALUE : roundTripNanos;
         for (int i = 0; i < PINGS && roundTripNanos == 0; i++) {
             long began = System.nanoTime();
-            write(PING);
-            reply();
+            ask(PING);
             shortest = Math.min(shortest, System.nanoTime() - began);
         }
         roundTripNanos = shortest;
@@ -161,7 +151,7 @@ final class DirectSocket implements KeyWriter {
     }
 
     /** Writes commands in one piece. */
-    void write(List<NodeCommand> commands) throws IOException {
+    public void write(List<NodeCommand> commands) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
         commands.forEach(buffer::add);
         write(buffer);
@@ -172,24 +162,61 @@ final class DirectSocket implements KeyWriter {
         commands.sendTo(socket.getOutputStream());
     }
 
-    InputStream in() {
-        return in;
+    /** Sends one question about the server, and waits for its reply. */
+    public NodeReply ask(NodeCommand question) throws IOException {
+        write(List.of(question));
+        return reply();
     }
 
-    /** Without its end. */
-    String line() throws IOException {
-        return in.line();
-    }
-
-    /** The reply to a question about the server, as {@link RespReplyReader#reply}. */
+    /** The reply to a question about the server. */
     @Override
     public NodeReply reply() throws IOException {
         return reply(ReplyBound.QUESTION);
     }
 
-    /** As {@link RespReplyReader#reply}. */
-    NodeReply reply(ReplyBound most) throws IOException {
-        return in.reply(most);
+    /** @throws IOException also if it is no reply, exceeds the bound, or does not come in time */
+    NodeReply reply(ReplyBound bound) throws IOException {
+        NodeReply reply = reader.next(bound);
+        long began = reply == null ? System.nanoTime() : 0;
+        for (long received = 0; reply == null; reply = reader.next(bound)) {
+            received += fill();
+            long usualNanos = received * TimeUnit.SECONDS.toNanos(1) / bound.bytesPerSecond();
+            if (System.nanoTime() - began - usualNanos > 2 * patienceNanos) {
+                throw new SocketTimeoutException(name + " sends its answer too slowly");
+            }
+        }
+        return reply;
+    }
+
+    /** So many replies, which may hold keys and values. */
+    public List<NodeReply> replies(int count) throws IOException {
+        List<NodeReply> replies = new ArrayList<>(count);
+        while (replies.size() < count) {
+            replies.add(reply(ReplyBound.DATA));
+        }
+        return replies;
+    }
+
+    /** The next line, without its end. */
+    public String line() throws IOException {
+        String line;
+        while ((line = reader.line()) == null) {
+            fill();
+        }
+        return line;
+    }
+
+    /** Reads bytes that are no reply. Returns their number, or -1 at the end of the connection. */
+    public int read(byte[] into, int from, int length) throws IOException {
+        return reader.read(in, into, from, length);
+    }
+
+    private int fill() throws IOException {
+        int count = reader.fill(in);
+        if (count < 0) {
+            throw new IOException(name + " ended the connection");
+        }
+        return count;
     }
 
     @Override
@@ -201,19 +228,70 @@ final class DirectSocket implements KeyWriter {
         }
     }
 
-    /** The server does not let this user in. */
-    static final class LoginRefusedException extends IOException {
-        private static final long serialVersionUID = 1L;
+    /** Makes the connection of one thread when it is first wanted, and again when it was lost. During the pause after a failure, that is the answer. */
+    static final class DirectConnector implements AutoCloseable {
+        private final GatewayOptions options;
+        private final NodeAddress node;
+        private @Nullable DirectSocket socket;
+        private @Nullable IOException lastFailure;
+        private long notBeforeNanos;
+        private boolean closed;
 
-        private final transient NodeReply.Failure reply;
-
-        LoginRefusedException(NodeReply.Failure reply) {
-            super(reply.message());
-            this.reply = reply;
+        /** @param node where it is reached */
+        DirectConnector(GatewayOptions options, NodeAddress node) {
+            this.options = options;
+            this.node = node;
         }
 
-        NodeReply.Failure reply() {
-            return reply;
+        /** Blocks. Only one thread may call this. */
+        DirectSocket connection() throws IOException {
+            synchronized (this) {
+                if (closed) {
+                    throw new IOException("The connection was closed");
+                }
+                if (socket != null) {
+                    return socket;
+                }
+                if (lastFailure != null && System.nanoTime() - notBeforeNanos < 0) {
+                    throw lastFailure;
+                }
+            }
+            try {
+                return opened(DirectSocket.open(options, node));
+            } catch (IOException e) {
+                failed(e);
+                throw e;
+            }
+        }
+
+        private synchronized DirectSocket opened(DirectSocket fresh) throws IOException {
+            lastFailure = null;
+            if (closed) {
+                fresh.close();
+            }
+            socket = fresh;
+            return fresh;
+        }
+
+        private synchronized void failed(IOException failure) {
+            lastFailure = failure;
+            notBeforeNanos =
+                    System.nanoTime() + options.limits().shortestRetry().toNanos();
+        }
+
+        /** The connection is of no use any more; what was waited for fails. */
+        synchronized void disconnect() {
+            DirectSocket known = socket;
+            socket = null;
+            if (known != null) {
+                known.close();
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+            disconnect();
         }
     }
 }

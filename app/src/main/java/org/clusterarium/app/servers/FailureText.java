@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers;
 
-import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -24,20 +23,17 @@ import javax.net.ssl.SSLException;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
-import org.jspecify.annotations.Nullable;
+import org.clusterarium.model.text.Failures;
 
 /** Turns what lettuce, netty, Java's TLS and the tunnel throw into a reply: which kind of trouble, and what was said about it. */
-final class FailureText {
+public final class FailureText {
     private FailureText() {}
 
-    static NodeReply reply(Throwable failure) {
+    /** The error of the server if it refused the login, otherwise {@link NodeReply.Unreachable}. */
+    public static NodeReply reply(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof DirectSocket.LoginRefusedException refused) {
-                return refused.reply();
-            }
-            if (cause instanceof RedisCommandExecutionException refused && refused.getMessage() != null) {
-                return new NodeReply.Failure(AnnouncedHost.hiddenIn(refused.getMessage()));
+            if (cause instanceof NodeSecret.LoginRefusedException) {
+                return new NodeReply.Failure(Failures.message(cause));
             }
         }
         TroubleKind kind = kind(failure);
@@ -62,7 +58,7 @@ final class FailureText {
             case ConnectTimeoutException late -> Optional.of(TroubleKind.TIMED_OUT);
             case NoRouteToHostException nowhere -> Optional.of(TroubleKind.NO_ROUTE);
             case SocketException nowhere
-            when textOf(nowhere).contains("unreachable") -> Optional.of(TroubleKind.NO_ROUTE);
+            when Failures.message(nowhere).contains("unreachable") -> Optional.of(TroubleKind.NO_ROUTE);
             case ConnectException refused -> Optional.of(TroubleKind.REFUSED);
             case UnknownHostException unknown -> Optional.of(TroubleKind.UNKNOWN_HOST);
             case NotSslRecordException plain -> Optional.of(TroubleKind.TLS_NOT_SPOKEN);
@@ -74,15 +70,12 @@ final class FailureText {
             case SSLException tls -> Optional.of(tls(tls));
             case FileNotFoundException missing -> Optional.of(TroubleKind.TLS_FILE);
             case NoSuchFileException missing -> Optional.of(TroubleKind.TLS_FILE);
-            default ->
-                textOf(cause).contains("Invalid first byte") || textOf(cause).contains("unsupported reply type")
-                        ? Optional.of(TroubleKind.NOT_REDIS)
-                        : Optional.empty();
+            default -> Optional.empty();
         };
     }
 
     private static TroubleKind certificate(CertificateException failure) {
-        String text = textOf(failure).toLowerCase(Locale.ROOT);
+        String text = Failures.message(failure).toLowerCase(Locale.ROOT);
         return text.contains("no name matching") || text.contains("subject alternative")
                 ? TroubleKind.TLS_WRONG_NAME
                 : TroubleKind.TLS_UNTRUSTED;
@@ -90,7 +83,7 @@ final class FailureText {
 
     /** Alerts by which servers refuse a client's certificate or the lack of one (RFC 8446, 6.2). */
     private static TroubleKind tls(SSLException failure) {
-        String text = textOf(failure).toLowerCase(Locale.ROOT);
+        String text = Failures.message(failure).toLowerCase(Locale.ROOT);
         boolean aboutOurs = text.contains("certificate_required")
                 || text.contains("bad_certificate")
                 || text.contains("unknown_ca")
@@ -113,14 +106,9 @@ final class FailureText {
             case UNKNOWN_HOST -> "unknown host name";
             case TLS_NOT_SPOKEN -> "the server does not speak TLS";
             default ->
-                deepest instanceof IOException && textOf(deepest).equals("Connection reset by peer")
+                deepest instanceof IOException && Failures.message(deepest).equals("Connection reset by peer")
                         ? "connection reset"
-                        : textOf(deepest);
+                        : Failures.message(deepest);
         };
-    }
-
-    private static String textOf(Throwable failure) {
-        @Nullable String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
     }
 }

@@ -1,7 +1,10 @@
 package org.clusterarium.app.servers;
 
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
@@ -9,6 +12,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -31,6 +35,25 @@ public record GatewayOptions(
     public static GatewayOptions plain(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
         return new GatewayOptions(
                 mode, secrets, limits, TlsSettings.OFF, AddressMap.EMPTY, Tunnel.NONE, ExchangeListener.NONE);
+    }
+
+    /** Where to connect to in order to reach the node. Fails with a {@link TroubleException} if the tunnel has no way, or a TLS file is unusable. */
+    CompletionStage<InetSocketAddress> route(NodeAddress node) {
+        Optional<String> file = unusableTlsFile();
+        return file.isPresent()
+                ? CompletableFuture.failedFuture(new TroubleException(TroubleKind.TLS_FILE, file.get()))
+                : tunnel.route(node);
+    }
+
+    /** The first file that cannot be read, or that lacks its counterpart. */
+    Optional<String> unusableTlsFile() {
+        for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
+            if (!name.isEmpty() && !new File(name).canRead()) {
+                return Optional.of(name);
+            }
+        }
+        boolean isAlone = tls.certificateFile().isEmpty() != tls.keyFile().isEmpty();
+        return isAlone ? Optional.of(tls.certificateFile() + tls.keyFile()) : Optional.empty();
     }
 
     GatewayOptions withSecrets(SecretSupplier newSecrets) {

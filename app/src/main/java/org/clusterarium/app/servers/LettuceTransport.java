@@ -9,43 +9,35 @@ import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.AsyncCommand;
-import io.lettuce.core.protocol.CommandHandler;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
-import io.lettuce.core.resource.NettyCustomizer;
 import io.lettuce.core.resource.SocketAddressResolver;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.HashedWheelTimer;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.nio.CharBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
-import org.jspecify.annotations.Nullable;
 
-/** By lettuce: few threads for any number of nodes that are looked at for hours. */
+/** Connections of the window, by lettuce: few threads watch any number of nodes for hours. */
 final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
@@ -69,7 +61,7 @@ final class LettuceTransport implements Transport {
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
                 .socketAddressResolver(new Ways(ways))
-                .nettyCustomizer(BoundedReplies.customizer())
+                .nettyCustomizer(WireCommand.customizer())
                 .build();
         this.client = RedisClient.create(resources);
         client.setOptions(clientOptions(options));
@@ -91,7 +83,7 @@ final class LettuceTransport implements Transport {
                         .timeoutCommands(true)
                         .timeoutSource(new Patience(options.limits()))
                         .build());
-        if (options.tls().enabled() && TlsMaterial.trouble(options.tls()).isEmpty()) {
+        if (options.tls().enabled() && options.unusableTlsFile().isEmpty()) {
             builder.sslOptions(TlsMaterial.options(options.tls()));
         }
         return builder.build();
@@ -187,12 +179,7 @@ final class LettuceTransport implements Transport {
     }
 
     private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(NodeAddress node) {
-        Optional<TroubleException> unusable = TlsMaterial.trouble(options.tls());
-        if (unusable.isPresent()) {
-            return CompletableFuture.failedFuture(unusable.get());
-        }
-        return options.tunnel()
-                .route(node)
+        return options.route(node)
                 .thenCompose(way -> {
                     ways.put(node.hostAndPort(), way);
                     return turns.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));
@@ -201,32 +188,46 @@ final class LettuceTransport implements Transport {
                     reached.add(node.hostAndPort());
                     return connection;
                 })
-                .thenCompose(connection -> doubted(node, connection)
-                        .thenCompose(wanted -> options.secrets().confirmedFor(node))
-                        .whenComplete((secret, refused) -> {
+                .thenCompose(connection -> logIn(node, connection)
+                        .whenComplete((done, refused) -> {
                             if (refused != null) {
                                 connection.closeAsync();
                             }
                         })
-                        .thenCompose(secret -> secret.map(known -> login(connection, known))
-                                .orElseGet(() -> CompletableFuture.completedFuture(connection))));
+                        .thenApply(done -> connection));
     }
 
-    /** Lets only those pass that want a password, as far as others have named them. */
-    private CompletionStage<Void> doubted(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
-        Optional<NodeSecret> usual = options.secrets().secretFor(node);
-        if (usual.isEmpty() || !options.secrets().isDoubtful(node)) {
-            return CompletableFuture.completedStage(null);
-        }
-        return dispatch(connection, List.of(NodeCommand.of("PING")))
+    /**
+     * A node that only other nodes have named must first show that it wants a password. The login is not left to lettuce's greeting: there a refusal races
+     * the end of the connection, and may get lost.
+     */
+    private CompletionStage<Void> logIn(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
+        SecretSupplier secrets = options.secrets();
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        return secrets.secretFor(node)
+                .filter(usual -> secrets.isDoubtful(node))
+                .map(usual -> require(connection, NodeCommand.of("PING"), usual::requireWanted))
+                .orElse(done)
+                .thenCompose(wanted -> secrets.confirmedFor(node))
+                .thenCompose(
+                        secret -> secret.map(known -> require(connection, known.command(), NodeSecret::requireAccepted))
+                                .orElse(done));
+    }
+
+    private interface ReplyCheck {
+        void accept(NodeReply reply) throws IOException;
+    }
+
+    private CompletionStage<Void> require(
+            StatefulRedisConnection<byte[], byte[]> connection, NodeCommand command, ReplyCheck check) {
+        return dispatch(connection, List.of(command))
                 .toCompletableFuture()
                 .orTimeout(longest(List.of()), TimeUnit.MILLISECONDS)
-                .thenCompose(replies -> {
+                .thenAccept(replies -> {
                     try {
-                        usual.get().requireWanted(replies.get(0));
-                        return CompletableFuture.completedStage(null);
-                    } catch (TroubleException notWanted) {
-                        return CompletableFuture.failedStage(notWanted);
+                        check.accept(replies.getFirst());
+                    } catch (IOException refused) {
+                        throw new CompletionException(refused);
                     }
                 });
     }
@@ -243,26 +244,6 @@ final class LettuceTransport implements Transport {
             }
         });
         return inTime;
-    }
-
-    /**
-     * Not left to lettuce's greeting: there a refusal and the end of the connection, which follows it, race each other, and the refusal may
-     * get lost.
-     */
-    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> login(
-            StatefulRedisConnection<byte[], byte[]> connection, NodeSecret secret) {
-        CharBuffer password = CharBuffer.wrap(secret.password());
-        CompletionStage<String> answer = secret.user()
-                .map(user -> connection.async().auth(user, password))
-                .orElseGet(() -> connection.async().auth(password));
-        return answer.toCompletableFuture()
-                .orTimeout(longest(List.of()), TimeUnit.MILLISECONDS)
-                .whenComplete((ok, refused) -> {
-                    if (refused != null) {
-                        connection.closeAsync();
-                    }
-                })
-                .thenApply(ok -> connection);
     }
 
     private RedisURI uri(NodeAddress node) {
@@ -301,49 +282,7 @@ final class LettuceTransport implements Transport {
 
         @Override
         public long getTimeout(RedisCommand<?, ?, ?> command) {
-            return limits.commandTimeout().toMillis() + WireCommand.ownMillis(command.getType());
-        }
-    }
-
-    /** Stands before lettuce, which keeps all that a server sends, and ends the connection when a reply is longer than its command permits. */
-    static final class BoundedReplies extends ChannelInboundHandlerAdapter {
-        private final CommandHandler commands;
-        private @Nullable RedisCommand<?, ?, ?> answered;
-        private long received;
-
-        private BoundedReplies(CommandHandler commands) {
-            this.commands = commands;
-        }
-
-        /** Puts one into each connection. */
-        static NettyCustomizer customizer() {
-            return new NettyCustomizer() {
-                @Override
-                public void afterChannelInitialized(Channel channel) {
-                    CommandHandler commands = channel.pipeline().get(CommandHandler.class);
-                    String name = channel.pipeline().context(commands).name();
-                    channel.pipeline().addBefore(name, "bounded-replies", new BoundedReplies(commands));
-                }
-            };
-        }
-
-        @Override
-        public void channelRead(ChannelHandlerContext context, Object message) {
-            RedisCommand<?, ?, ?> command = commands.getStack().peek();
-            received = command == answered && message instanceof ByteBuf ? received : 0;
-            answered = command;
-            received += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
-            ReplyBound bound = command == null ? ReplyBound.QUESTION : WireCommand.bound(command.getType());
-            int elements = command != null && command.getOutput() instanceof ReplyOutput reply ? reply.elements() : 0;
-            if (received <= bound.bytes() && elements <= bound.elements()) {
-                context.fireChannelRead(message);
-                return;
-            }
-            ReferenceCountUtil.release(message);
-            if (command != null) {
-                command.completeExceptionally(bound.exceeded());
-            }
-            context.close();
+            return limits.commandTimeout().toMillis() + WireCommand.ownMillis(command);
         }
     }
 }

@@ -8,9 +8,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.servers.DirectSocket.DirectConnector;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**

@@ -1,8 +1,10 @@
 package org.clusterarium.app.servers;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -57,6 +59,20 @@ public final class NodeSecret {
         }
     }
 
+    NodeCommand command() {
+        String text = new String(password);
+        return user.isPresent() ? NodeCommand.of("AUTH", user.get(), text) : NodeCommand.of("AUTH", text);
+    }
+
+    /** @throws IOException unless the server has accepted the {@link #command} */
+    static void requireAccepted(NodeReply reply) throws IOException {
+        if (reply instanceof NodeReply.Unreachable lost) {
+            throw new TroubleException(lost.kind(), lost.reason());
+        } else if (reply instanceof NodeReply.Failure refused) {
+            throw new LoginRefusedException(refused.message());
+        }
+    }
+
     @Override
     public String toString() {
         return "NodeSecret[hidden]";
@@ -78,6 +94,15 @@ public final class NodeSecret {
         /** As {@link #secretFor}, when it is certain that the node may have it; fails with a {@link TroubleException} if it may not. */
         default CompletionStage<Optional<NodeSecret>> confirmedFor(NodeAddress node) {
             return CompletableFuture.completedStage(secretFor(node));
+        }
+    }
+
+    /** The server does not let this user in. The message is its error. */
+    static final class LoginRefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        LoginRefusedException(String error) {
+            super(error);
         }
     }
 }

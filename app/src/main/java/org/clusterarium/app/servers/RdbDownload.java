@@ -1,7 +1,6 @@
 package org.clusterarium.app.servers;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,7 +13,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * Asks a server for its data as a replica would that does not stay, as {@code redis-cli --rdb} does: SYNC, and then an RDB file whose length
  * stands before it, or whose end is told by a mark. Blocks.
  */
-final class RdbDownload {
+public final class RdbDownload {
     /** Between two bytes; a server that has yet to write the file sends an empty line now and then. */
     private static final int SILENCE_MILLIS = 60_000;
 
@@ -22,52 +21,42 @@ final class RdbDownload {
      * A server with more memory in use may send its data without a file on its disk. Before that it waits for other replicas, by default for 5 s: with less
      * memory it has written the file sooner.
      */
-    private static final long LARGE_BYTES = 1L << 30;
+    static final long LARGE_BYTES = 1L << 30;
 
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MARK_BYTES = 40;
     private static final String MARKED = "$EOF:";
 
-    private final GatewayOptions options;
+    private final DirectSocket socket;
     private final NodeAddress node;
-    private final long largeBytes;
 
-    /** @param node where it is reached */
-    RdbDownload(GatewayOptions options, NodeAddress node) {
-        this(options, node, LARGE_BYTES);
-    }
-
-    /** @param largeBytes of memory from which on the server need not write a file */
-    RdbDownload(GatewayOptions options, NodeAddress node, long largeBytes) {
-        this.options = options;
+    /** @param node for messages */
+    public RdbDownload(DirectSocket socket, NodeAddress node) {
+        this.socket = socket;
         this.node = node;
-        this.largeBytes = largeBytes;
     }
 
-    /** Returns the size in bytes. */
-    long to(OutputStream sink) throws IOException {
-        try (DirectSocket socket = DirectSocket.open(options, node)) {
-            socket.patience(SILENCE_MILLIS);
-            // servers before 7.0 refuse, and send what comes after the file as well, which is not read
-            socket.write(List.of(NodeCommand.of("REPLCONF", "rdb-only", "1")));
-            socket.line();
-            if (usedBytes(socket) >= largeBytes) {
-                socket.write(List.of(NodeCommand.of("REPLCONF", "capa", "eof")));
-                socket.line();
-            }
-            socket.write(List.of(NodeCommand.of("SYNC")));
-            return receive(socket, sink);
+    /**
+     * Asks for the data, and receives them. Returns their size in bytes.
+     *
+     * @param largeBytes of memory from which on the server need not write a file
+     */
+    long to(OutputStream sink, long largeBytes) throws IOException {
+        socket.patience(SILENCE_MILLIS);
+        // servers before 7.0 refuse, and send what comes after the file as well, which is not read
+        socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
+        if (InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")))
+                        .number("used_memory")
+                        .orElse(0)
+                >= largeBytes) {
+            socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
         }
-    }
-
-    private static long usedBytes(DirectSocket socket) throws IOException {
-        socket.write(List.of(NodeCommand.of("INFO", "memory")));
-        return InfoReply.of(socket.reply()).number("used_memory").orElse(0);
+        socket.write(List.of(NodeCommand.of("SYNC")));
+        return receive(sink);
     }
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */
-    long receive(DirectSocket socket, OutputStream sink) throws IOException {
-        InputStream in = socket.in();
+    public long receive(OutputStream sink) throws IOException {
         String announced = socket.line();
         while (announced.isEmpty()) {
             announced = socket.line();
@@ -76,21 +65,21 @@ final class RdbDownload {
             throw new IOException(node.hostAndPort() + " does not send its data: " + announced.substring(1));
         }
         if (announced.startsWith(MARKED) && announced.length() == MARKED.length() + MARK_BYTES) {
-            return untilMark(in, sink, announced.substring(MARKED.length()).getBytes(StandardCharsets.ISO_8859_1));
+            return untilMark(sink, announced.substring(MARKED.length()).getBytes(StandardCharsets.ISO_8859_1));
         }
         try {
             long length = Long.parseLong(announced.startsWith("$") ? announced.substring(1) : "");
-            return exactly(in, sink, length);
+            return exactly(sink, length);
         } catch (NumberFormatException e) {
             throw new IOException(node.hostAndPort() + " does not send its data: " + announced, e);
         }
     }
 
-    private long exactly(InputStream in, OutputStream sink, long length) throws IOException {
+    private long exactly(OutputStream sink, long length) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long left = length;
         while (left > 0) {
-            int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
+            int read = socket.read(buffer, 0, (int) Math.min(buffer.length, left));
             if (read < 0) {
                 throw new IOException(node.hostAndPort() + " ended the connection with " + left + " bytes missing");
             }
@@ -101,7 +90,7 @@ final class RdbDownload {
     }
 
     /** The last bytes are held back: they may be the mark. */
-    private long untilMark(InputStream in, OutputStream sink, byte[] mark) throws IOException {
+    private long untilMark(OutputStream sink, byte[] mark) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES + MARK_BYTES];
         int held = 0;
         long size = 0;
@@ -113,7 +102,7 @@ final class RdbDownload {
                 System.arraycopy(buffer, whole, buffer, 0, MARK_BYTES);
                 held = MARK_BYTES;
             }
-            int read = in.read(buffer, held, buffer.length - held);
+            int read = socket.read(buffer, held, buffer.length - held);
             if (read < 0) {
                 throw new IOException(node.hostAndPort() + " ended the connection before all data were sent");
             }

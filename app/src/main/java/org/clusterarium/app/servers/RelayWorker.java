@@ -11,13 +11,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.app.servers.DirectSocket.DirectConnector;
+import org.clusterarium.app.servers.KeyRelay.RelayBatch;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.SlotRelay.Load;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -47,7 +49,7 @@ final class RelayWorker implements AutoCloseable {
     private CommandBuffer buffer = new CommandBuffer();
     private boolean isInUse;
     private long lookAgainNanos = System.nanoTime();
-    private int orders;
+    private int batches;
 
     /** Both nodes where they are reached. */
     RelayWorker(GatewayOptions options, NodeAddress source, NodeAddress target) {
@@ -85,17 +87,16 @@ final class RelayWorker implements AutoCloseable {
 
     private static boolean canTakePart(DirectSocket node) throws IOException {
         return node.roundTripNanos() < NEAR_NANOS
-                && RelaySupport.withstands(
-                        ask(node, List.of(RelaySupport.FIRST_QUESTION)).get(0))
-                && RelaySupport.shownBy(ask(node, RelaySupport.QUESTIONS));
+                && RelayCommands.withstands(node.ask(RelayCommands.FIRST_QUESTION))
+                && RelayCommands.shownBy(ask(node, RelayCommands.QUESTIONS));
     }
 
     /** Ends the connections if nothing more is wanted for a while. */
     private void restSoon() {
-        int known = ++orders;
+        int known = ++batches;
         CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::later)
                 .execute(() -> {
-                    if (orders == known) {
+                    if (batches == known) {
                         disconnect();
                     }
                 });
@@ -113,7 +114,7 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Finds out, once a second, whether others use the source: to be done while this process sends it nothing. */
-    CompletableFuture<Void> look(RelayBatch order) {
+    CompletableFuture<Void> look(RelayBatch batch) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
@@ -121,9 +122,9 @@ final class RelayWorker implements AutoCloseable {
                             isInUse = hearsOfOthers(ready(source));
                             lookAgainNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                         }
-                        order.begin(isInUse);
+                        batch.begin(isInUse);
                     } catch (IOException | RuntimeException e) {
-                        order.take().ifPresent(group -> lose(order, group, e));
+                        batch.take().ifPresent(group -> lose(batch, group, e));
                     }
                 },
                 thread);
@@ -145,24 +146,25 @@ final class RelayWorker implements AutoCloseable {
 
     /** All that it has carried out so far, the question included; 0 if it does not tell. */
     private static long commands(DirectSocket node) throws IOException {
-        NodeReply reply = ask(node, List.of(NodeCommand.of("INFO", "stats"))).get(0);
-        return InfoReply.of(reply).number("total_commands_processed").orElse(0);
+        return InfoReply.of(node.ask(NodeCommand.of("INFO", "stats")))
+                .number("total_commands_processed")
+                .orElse(0);
     }
 
-    /** Takes groups of the order until there are no more. */
-    CompletableFuture<Void> carryOut(RelayBatch order) {
-        return CompletableFuture.runAsync(() -> work(order), thread);
+    /** Takes groups of the batch until there are no more. */
+    CompletableFuture<Void> carryOut(RelayBatch batch) {
+        return CompletableFuture.runAsync(() -> work(batch), thread);
     }
 
     /** As {@link #carryOut}, where the source has no other clients, and only once connected: the nodes may have no room for more clients. */
-    CompletableFuture<Void> help(RelayBatch order) {
+    CompletableFuture<Void> help(RelayBatch batch) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        if (order.takesTwo()) {
+                        if (batch.takesTwo()) {
                             ready(source);
                             ready(target);
-                            work(order);
+                            work(batch);
                         }
                     } catch (IOException | RuntimeException notWelcome) {
                         // the other does it alone
@@ -172,44 +174,44 @@ final class RelayWorker implements AutoCloseable {
                 thread);
     }
 
-    private void work(RelayBatch order) {
-        for (Optional<RelayBatch.Group> group = order.take(); group.isPresent(); group = order.take()) {
+    private void work(RelayBatch batch) {
+        for (Optional<RelayBatch.Group> group = batch.take(); group.isPresent(); group = batch.take()) {
             try {
-                relay(order, group.get());
+                relay(batch, group.get());
             } catch (IOException | RuntimeException e) {
-                lose(order, group.get(), e);
+                lose(batch, group.get(), e);
             }
         }
         restSoon();
     }
 
-    private void lose(RelayBatch order, RelayBatch.Group group, Exception why) {
+    private void lose(RelayBatch batch, RelayBatch.Group group, Exception why) {
         disconnect();
         buffer = new CommandBuffer();
-        order.lose(group, FailureText.reply(why));
+        batch.lose(group, FailureText.reply(why));
     }
 
-    private void relay(RelayBatch order, RelayBatch.Group group) throws IOException {
+    private void relay(RelayBatch batch, RelayBatch.Group group) throws IOException {
         long began = System.currentTimeMillis();
-        List<SlotRelay.Copies> sent = copy(order, group.loads());
-        List<SlotRelay.Copies> taken = taken(sent);
+        List<Load> sent = copy(batch, group.loads());
+        List<Load> taken = taken(sent);
         long age = System.currentTimeMillis() - began;
-        release(order, group, sent, taken, age >= 0 && age < FRESH_MILLIS);
+        release(batch, group, sent, taken, age >= 0 && age < FRESH_MILLIS);
     }
 
     /** What the target was sent of each slot. */
-    private List<SlotRelay.Copies> copy(RelayBatch order, List<SlotRelay.Load> group) throws IOException {
+    private List<Load> copy(RelayBatch batch, List<Load> group) throws IOException {
         DirectSocket from = ready(source);
         DirectSocket to = ready(target);
-        List<SlotRelay.Copies> sent = new ArrayList<>();
-        int ahead = order.portion().reads();
+        List<Load> sent = new ArrayList<>();
+        int ahead = batch.portion().reads();
         int asked = 0;
-        for (SlotRelay.Load load : group) {
+        for (Load load : group) {
             while (asked < Math.min(group.size(), sent.size() + ahead)) {
-                from.write(group.get(asked++).read());
+                from.write(RelayCommands.read(group.get(asked++)));
             }
-            NodeReply read = replies(from, SlotRelay.Load.REPLIES).getLast();
-            sent.add(load.copy(read, DumpPayload::ofText, buffer));
+            NodeReply read = from.replies(2).getLast();
+            sent.add(RelayCommands.copy(load, read, DumpPayload::ofText, buffer));
             if (sent.size() % COPIED_TOGETHER == 0 || sent.size() == group.size()) {
                 to.write(buffer);
             }
@@ -217,17 +219,17 @@ final class RelayWorker implements AutoCloseable {
         return sent;
     }
 
-    private List<SlotRelay.Copies> taken(List<SlotRelay.Copies> sent) throws IOException {
+    private List<Load> taken(List<Load> sent) throws IOException {
         DirectSocket to = ready(target);
-        List<SlotRelay.Copies> taken = new ArrayList<>();
-        for (SlotRelay.Copies one : sent) {
+        List<Load> taken = new ArrayList<>();
+        for (Load one : sent) {
             List<byte[]> keys = new ArrayList<>(one.keys().size());
             for (byte[] key : one.keys()) {
                 if (to.reply().equals(SlotRelay.DONE)) {
                     keys.add(key);
                 }
             }
-            taken.add(new SlotRelay.Copies(one.slot(), keys));
+            taken.add(new Load(one.slot(), keys));
         }
         return taken;
     }
@@ -240,25 +242,21 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Those together of which the target has all, for after each look at its clients a server writes down which slots have changed. */
-    private void release(
-            RelayBatch order,
-            RelayBatch.Group group,
-            List<SlotRelay.Copies> sent,
-            List<SlotRelay.Copies> taken,
-            boolean isFresh)
+    private void release(RelayBatch batch, RelayBatch.Group group, List<Load> sent, List<Load> taken, boolean isFresh)
             throws IOException {
-        List<SlotRelay.Copies> whole = new ArrayList<>();
+        List<Load> whole = new ArrayList<>();
         for (int i = 0; i < taken.size(); i++) {
             int keys = taken.get(i).keys().size();
             if (isFresh && keys > 0 && keys == sent.get(i).keys().size()) {
                 whole.add(taken.get(i));
             }
         }
-        order.requireNoLoss();
-        NodeReply told = ask(ready(source), whole.isEmpty() ? UNWATCH : SlotRelay.release(order.owner(), whole))
+        batch.requireNoLoss();
+        NodeReply told = ask(ready(source), whole.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), whole))
                 .getLast();
-        Iterator<NodeReply> released = SlotRelay.outcomes(told, whole.size()).iterator();
-        for (SlotRelay.Copies one : taken) {
+        Iterator<NodeReply> released =
+                RelayCommands.outcomes(told, whole.size()).iterator();
+        for (Load one : taken) {
             NodeReply outcome = whole.contains(one) ? released.next() : SlotRelay.DECLINED;
             if (outcome.equals(SlotRelay.DECLINED)) {
                 drop(one.keys());
@@ -276,15 +274,7 @@ final class RelayWorker implements AutoCloseable {
 
     private static List<NodeReply> ask(DirectSocket socket, List<NodeCommand> commands) throws IOException {
         socket.write(commands);
-        return replies(socket, commands.size());
-    }
-
-    private static List<NodeReply> replies(DirectSocket socket, int count) throws IOException {
-        List<NodeReply> replies = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            replies.add(socket.reply(ReplyBound.DATA));
-        }
-        return replies;
+        return socket.replies(commands.size());
     }
 
     @Override

@@ -13,10 +13,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.app.servers.DataSource.KeyWriter;
+import org.clusterarium.app.servers.ExchangeListener.Exchange;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.MemberTrust.Logins;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -38,7 +39,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public final class ServerGateway implements ClusterGateway, WorkGateway {
     private static final NodeCommand SYNC = NodeCommand.of("SYNC");
-    private static final NodeReply OK = NodeReply.Text.of("OK");
+
     private static final NodeReply NOT_SENT = new NodeReply.Failure("NOTSENT something before it failed");
     /** A server takes seconds for a very large value. The same writer would fail at it again and again. */
     private static final long WRITE_PATIENCE_MILLIS = 30_000;
@@ -159,9 +160,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         if (closed || !CommandPolicy.permits(mode, command)) {
             throw new CommandRefusedException(command, mode);
         }
-        options.listener()
-                .sendingAll(
-                        List.of(ExchangeListener.Exchange.look(exchanges.incrementAndGet(), mode, server, command)));
+        options.listener().sendingAll(List.of(Exchange.look(exchanges.incrementAndGet(), mode, server, command)));
         return Optional.of(Subscription.begin(options, server, command, heard));
     }
 
@@ -196,89 +195,92 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
     @Override
     public long download(NodeAddress node, OutputStream sink) throws IOException {
-        if (mode == ConnectionMode.OBSERVE) {
-            throw new CommandRefusedException(SYNC, mode);
-        }
+        requireOperating(SYNC);
         return downloadOnRequest(node, sink);
     }
 
     @Override
     public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
-        NodeAddress reachable = routes.reachable(node);
-        List<ExchangeListener.Exchange> exchange =
-                List.of(new ExchangeListener.Exchange(exchanges.incrementAndGet(), mode, reachable, SYNC, false, true));
-        options.listener().sendingAll(exchange);
-        try {
-            long size = new RdbDownload(options, reachable).to(sink);
-            options.listener().answeredAll(exchange, List.of(OK));
-            return size;
-        } catch (IOException e) {
-            options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
-            throw e;
-        }
+        NodeAddress there = routes.reachable(node);
+        return recorded(there, SYNC, size -> NodeReply.Text.OK, () -> {
+            try (DirectSocket socket = DirectSocket.open(options, there)) {
+                return new RdbDownload(socket, there).to(sink, RdbDownload.LARGE_BYTES);
+            }
+        });
     }
 
     @Override
     public NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
-        if (mode == ConnectionMode.OBSERVE) {
-            throw new CommandRefusedException(CommandFeed.MONITOR, mode);
-        }
-        NodeAddress reachable = routes.reachable(node);
-        List<ExchangeListener.Exchange> exchange = List.of(new ExchangeListener.Exchange(
-                exchanges.incrementAndGet(), mode, reachable, CommandFeed.MONITOR, false, true));
-        options.listener().sendingAll(exchange);
-        NodeReply reply;
+        requireOperating(CommandFeed.MONITOR);
+        NodeAddress there = routes.reachable(node);
         try {
-            reply = CommandFeed.of(options, reachable, most, taker);
+            return recorded(
+                    there, CommandFeed.MONITOR, reply -> reply, () -> CommandFeed.of(options, there, most, taker));
         } catch (IOException e) {
-            reply = FailureText.reply(e);
+            return FailureText.reply(e);
         }
-        options.listener().answeredAll(exchange, List.of(reply));
-        return reply;
     }
 
     /** {@inheritDoc} Recorded as one command, for there are millions. */
     @Override
     public KeyWriter writer(NodeAddress node) throws IOException {
-        NodeAddress reachable = routes.reachable(node);
-        ConnectionMode now = mode;
-        if (!CommandPolicy.permitsStep(now, SlotRelay.COPY)) {
-            throw new CommandRefusedException(SlotRelay.COPY, now);
+        if (!CommandPolicy.permitsStep(mode, SlotRelay.COPY)) {
+            throw new CommandRefusedException(SlotRelay.COPY, mode);
         }
-        List<ExchangeListener.Exchange> exchange = List.of(new ExchangeListener.Exchange(
-                exchanges.incrementAndGet(), now, reachable, SlotRelay.COPY, false, true));
-        options.listener().sendingAll(exchange);
-        try {
-            DirectSocket socket = DirectSocket.open(options, reachable);
-            long usual = options.limits().commandTimeout().toMillis();
-            socket.patience(Math.max(usual, WRITE_PATIENCE_MILLIS));
-            options.listener().answeredAll(exchange, List.of(OK));
+        NodeAddress there = routes.reachable(node);
+        return recorded(there, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+            DirectSocket socket = DirectSocket.open(options, there);
+            socket.patience(Math.max(options.limits().commandTimeout().toMillis(), WRITE_PATIENCE_MILLIS));
             return socket;
+        });
+    }
+
+    /**
+     * A connection for a migration. No allow-list applies to it, because a migration passes on each write of the source.
+     *
+     * @param server where it is reached
+     * @param purpose what the logs get for the connection
+     */
+    public DirectSocket forMigration(NodeAddress server, NodeCommand purpose) throws IOException {
+        requireOperating(purpose);
+        log(server, purpose);
+        return DirectSocket.open(options, server);
+    }
+
+    /**
+     * Tells the logs of a command that the caller is about to send over a connection of its own.
+     *
+     * @throws IllegalStateException if the audit log cannot be written
+     */
+    public List<Exchange> log(NodeAddress server, NodeCommand command) {
+        List<Exchange> exchange = List.of(new Exchange(
+                exchanges.incrementAndGet(), mode, server, command, false, !CommandPolicy.changesNothing(command)));
+        options.listener().sendingAll(exchange);
+        return exchange;
+    }
+
+    private void requireOperating(NodeCommand command) {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(command, ConnectionMode.OBSERVE);
+        }
+    }
+
+    private interface SocketWork<T> {
+        T run() throws IOException;
+    }
+
+    /** Logs work on a connection of its own as one command. */
+    private <T> T recorded(NodeAddress server, NodeCommand command, Function<T, NodeReply> outcome, SocketWork<T> work)
+            throws IOException {
+        List<Exchange> exchange = log(server, command);
+        try {
+            T result = work.run();
+            options.listener().answeredAll(exchange, List.of(outcome.apply(result)));
+            return result;
         } catch (IOException e) {
             options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
             throw e;
         }
-    }
-
-    /**
-     * A connection for a migration, which passes on all commands of the source. The caller says which of its commands the logs get.
-     *
-     * @param server where it is reached
-     */
-    public ServerConnection forMigration(NodeAddress server, NodeCommand purpose) throws IOException {
-        if (mode == ConnectionMode.OBSERVE) {
-            throw new CommandRefusedException(purpose, mode);
-        }
-        Consumer<NodeCommand> log = command -> options.listener()
-                .sendingAll(List.of(new ExchangeListener.Exchange(
-                        exchanges.incrementAndGet(),
-                        mode,
-                        server,
-                        command,
-                        false,
-                        !CommandPolicy.changesNothing(command))));
-        log.accept(purpose);
-        return new ServerConnection(options, server, log);
     }
 
     /** How commands get to a node, with the answers in order; never fails. */
@@ -291,9 +293,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("The gateway was closed"));
         }
-        List<ExchangeListener.Exchange> all = new ArrayList<>(commands.size());
+        List<Exchange> all = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {
-            all.add(new ExchangeListener.Exchange(
+            all.add(new Exchange(
                     exchanges.incrementAndGet(), now, node, command, face.watching, face.changes(now, command)));
         }
         try {
@@ -375,8 +377,8 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                     () -> permitted(
                                     there.source(),
                                     there.atSource(),
-                                    () -> direct.relay(there).thenApply(SlotRelay::twice))
-                            .thenApply(SlotRelay::once));
+                                    () -> direct.relay(there).thenApply(KeyRelay::perCommand))
+                            .thenApply(KeyRelay::perSlot));
         }
 
         @Override
@@ -452,7 +454,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
         @Override
         NodeReply kept(NodeReply reply) {
-            return reply instanceof NodeReply.Text text && !text.equals(OK)
+            return reply instanceof NodeReply.Text text && !text.equals(NodeReply.Text.OK)
                     ? NodeReply.Text.of("(" + text.bytes().length + " bytes)")
                     : reply;
         }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -43,7 +44,7 @@ final class SingleUseTransport implements Transport {
             socket.patience(patience.toMillis());
             socket.write(commands);
             for (NodeCommand command : commands) {
-                replies.add(socket.reply(ReplyBound.of(command)));
+                replies.add(socket.reply(CommandPolicy.bound(command)));
             }
             open.remove(socket);
         } catch (IOException | RuntimeException failure) {

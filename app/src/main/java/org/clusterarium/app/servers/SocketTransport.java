@@ -1,11 +1,23 @@
 package org.clusterarium.app.servers;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
+import org.clusterarium.app.servers.DirectSocket.DirectConnector;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -17,11 +29,10 @@ import org.clusterarium.model.topology.NodeAddress;
  * cuts them meanwhile.
  */
 final class SocketTransport implements Transport {
-    private static final long ASIDE_MILLIS = 1_000;
 
     private final GatewayOptions options;
     private final Map<String, DirectLink> links = new ConcurrentHashMap<>();
-    private final Map<String, MigratePipeline> turnTakers = new ConcurrentHashMap<>();
+    private final Map<String, MigratePipeline> pipelines = new ConcurrentHashMap<>();
     private final Map<String, KeyRelay> relays = new ConcurrentHashMap<>();
     private volatile long patienceMillis;
 
@@ -37,22 +48,22 @@ final class SocketTransport implements Transport {
 
     @Override
     public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
-        MigratePipeline keys = turnTakers.get(node.hostAndPort());
-        // the server does one thing at a time: who asks it while keys travel waits for them
+        MigratePipeline keys = pipelines.get(node.hostAndPort());
+        // the server does one thing at a time, so a question waits for the keys that travel
         long waitMillis = keys == null ? 0 : keys.ownMillis();
         return links.computeIfAbsent(node.hostAndPort(), address -> new DirectLink(options, node, () -> patienceMillis))
                 .send(commands, waitMillis);
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#askAside}. */
+    /** As {@link ClusterGateway#askAside}. */
     CompletionStage<List<NodeReply>> aside(NodeAddress node, NodeCommand question) {
-        DirectLink link = new DirectLink(options, node, () -> ASIDE_MILLIS);
-        return link.send(List.of(question), 0).thenApply(replies -> {
-            link.close();
-            boolean isHeldBack =
-                    replies.getFirst() instanceof NodeReply.Unreachable lost && lost.kind() == TroubleKind.NO_ANSWER;
-            return isHeldBack ? List.of(new NodeReply.Nothing()) : replies;
-        });
+        return new SingleUseTransport(options, Duration.ofSeconds(1))
+                .send(node, List.of(question))
+                .thenApply(replies -> {
+                    boolean isHeldBack = replies.getFirst() instanceof NodeReply.Unreachable lost
+                            && lost.kind() == TroubleKind.NO_ANSWER;
+                    return isHeldBack ? List.of(new NodeReply.Nothing()) : replies;
+                });
     }
 
     @Override
@@ -63,19 +74,19 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#sendInTurn}. */
+    /** As {@link ClusterGateway#sendInTurn}. */
     CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
-        return turnTakers
+        return pipelines
                 .computeIfAbsent(node.hostAndPort(), address -> new MigratePipeline(options, node))
                 .send(groups);
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}, of nodes where they are reached. */
+    /** As {@link ClusterGateway#canRelay}, of nodes where they are reached. */
     CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
         return relay(source, target).isWorthwhile();
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#relay}, of nodes where they are reached. */
+    /** As {@link ClusterGateway#relay}, of nodes where they are reached. */
     CompletionStage<List<NodeReply>> relay(SlotRelay order) {
         return relay(order.source(), order.target()).send(order);
     }
@@ -87,8 +98,115 @@ final class SocketTransport implements Transport {
 
     @Override
     public void close() {
-        relays.values().forEach(KeyRelay::close);
-        turnTakers.values().forEach(MigratePipeline::close);
+        // loops, because a method reference would load its class even for an empty map
+        for (KeyRelay relay : relays.values()) {
+            relay.close();
+        }
+        for (MigratePipeline pipeline : pipelines.values()) {
+            pipeline.close();
+        }
         links.values().forEach(DirectLink::close);
+    }
+
+    /**
+     * A connection to a node with a thread of its own, which sends all that waits, and then reads the answers. It gives way to others, for the node and its
+     * clients may be on this machine.
+     */
+    static final class DirectLink implements AutoCloseable {
+        /** A server says these to a new connection, and ends the connection. */
+        private static final Set<TroubleKind> TURNED_AWAY =
+                Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
+
+        private final LongSupplier patienceMillis;
+        private final DirectConnector connector;
+        private final BlockingQueue<Request> waiting = new LinkedBlockingQueue<>();
+        private final Thread thread;
+
+        private record Request(
+                List<NodeCommand> commands, long waitMillis, CompletableFuture<List<NodeReply>> answer) {}
+
+        /**
+         * Begins to wait for commands.
+         *
+         * @param node where it is reached
+         * @param patienceMillis for a reply
+         */
+        DirectLink(GatewayOptions options, NodeAddress node, LongSupplier patienceMillis) {
+            this.patienceMillis = patienceMillis;
+            this.connector = new DirectConnector(options, node);
+            this.thread = Thread.ofPlatform()
+                    .name("link-" + node.hostAndPort())
+                    .daemon()
+                    .priority(Thread.MIN_PRIORITY)
+                    .start(this::work);
+        }
+
+        /**
+         * Sends commands together.
+         *
+         * @param waitMillis that the node may need before it comes to them
+         * @return the replies in order; never fails
+         */
+        CompletionStage<List<NodeReply>> send(List<NodeCommand> commands, long waitMillis) {
+            Request request = new Request(commands, waitMillis, new CompletableFuture<>());
+            waiting.add(request);
+            return request.answer();
+        }
+
+        private void work() {
+            try {
+                while (true) {
+                    List<Request> together = new ArrayList<>(List.of(waiting.take()));
+                    waiting.drainTo(together);
+                    carryOut(together);
+                }
+            } catch (InterruptedException closed) {
+                waiting.forEach(request ->
+                        request.answer().complete(lost(request, FailureText.reply(new IOException("closed")))));
+            }
+        }
+
+        private void carryOut(List<Request> together) {
+            int answered = 0;
+            Optional<NodeReply> farewell = Optional.empty();
+            try {
+                DirectSocket socket = connector.connection();
+                CommandBuffer buffer = new CommandBuffer();
+                together.forEach(request -> request.commands().forEach(buffer::add));
+                socket.write(buffer);
+                for (; answered < together.size(); answered++) {
+                    Request request = together.get(answered);
+                    List<NodeReply> replies = new ArrayList<>(request.commands().size());
+                    for (NodeCommand command : request.commands()) {
+                        socket.patience(
+                                patienceMillis.getAsLong() + DirectSocket.ownMillis(command) + request.waitMillis());
+                        NodeReply reply = socket.reply(CommandPolicy.bound(command));
+                        farewell = Optional.of(reply).filter(DirectLink::turnsAway);
+                        replies.add(reply);
+                    }
+                    request.answer().complete(replies);
+                }
+            } catch (IOException | RuntimeException e) {
+                connector.disconnect();
+                NodeReply why = farewell.orElseGet(() -> FailureText.reply(e));
+                together.subList(answered, together.size())
+                        .forEach(request -> request.answer().complete(lost(request, why)));
+            }
+        }
+
+        private static boolean turnsAway(NodeReply reply) {
+            return reply instanceof NodeReply.Failure said && TURNED_AWAY.contains(TroubleKind.ofError(said.message()));
+        }
+
+        private static List<NodeReply> lost(Request request, NodeReply why) {
+            return request.commands().stream().map(command -> why).toList();
+        }
+
+        /** What is under way is answered as lost. */
+        @Override
+        public void close() {
+            thread.interrupt();
+            connector.close();
+        }
     }
 }

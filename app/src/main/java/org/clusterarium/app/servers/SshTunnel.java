@@ -41,6 +41,7 @@ import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +154,7 @@ public final class SshTunnel implements Tunnel {
             forwarded.put(node.hostAndPort(), way);
             return way;
         } catch (IOException e) {
-            throw new TroubleException(TroubleKind.SSH_FAILED, reason(e));
+            throw new TroubleException(TroubleKind.SSH_FAILED, Failures.message(e));
         }
     }
 
@@ -226,18 +227,14 @@ public final class SshTunnel implements Tunnel {
             if (cause instanceof ConnectException
                     || cause instanceof UnknownHostException
                     || cause instanceof UnresolvedAddressException) {
-                return new TroubleException(TroubleKind.SSH_FAILED, reason(cause));
+                return new TroubleException(TroubleKind.SSH_FAILED, Failures.message(cause));
             }
             if (cause instanceof GeneralSecurityException) {
-                return new TroubleException(TroubleKind.SSH_LOGIN, reason(cause));
+                return new TroubleException(TroubleKind.SSH_LOGIN, Failures.message(cause));
             }
         }
-        return new TroubleException(connected ? TroubleKind.SSH_LOGIN : TroubleKind.SSH_FAILED, reason(failure));
-    }
-
-    private static String reason(Throwable failure) {
-        @Nullable String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
+        return new TroubleException(
+                connected ? TroubleKind.SSH_LOGIN : TroubleKind.SSH_FAILED, Failures.message(failure));
     }
 
     @Override

@@ -77,8 +77,8 @@ public final class Subscription implements AutoCloseable {
 
     /** {@code message <channel> <text>}, or {@code pmessage <pattern> <channel> <text>}; all else only confirms something. */
     private void hear(NodeReply reply) {
-        if (reply instanceof NodeReply.Sequence push && push.items().size() > 2) {
-            List<NodeReply> items = push.items();
+        List<NodeReply> items = reply.items();
+        if (items.size() > 2) {
             String kind = items.get(0).text().orElse("");
             if (kind.endsWith("message")) {
                 String channel = items.get(items.size() - 2).name().orElse("");

@@ -11,34 +11,17 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
-import org.clusterarium.model.deployment.Trouble.TroubleException;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** TLS settings in lettuce's words. */
 final class TlsMaterial {
     private TlsMaterial() {}
-
-    /** The first file that cannot be read, or that lacks its counterpart; the gateway then cannot connect anywhere. */
-    static Optional<TroubleException> trouble(TlsSettings tls) {
-        for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
-            if (!name.isEmpty() && !new File(name).canRead()) {
-                return Optional.of(new TroubleException(TroubleKind.TLS_FILE, name));
-            }
-        }
-        if (tls.certificateFile().isEmpty() != tls.keyFile().isEmpty()) {
-            String lonely = tls.certificateFile().isEmpty() ? tls.keyFile() : tls.certificateFile();
-            return Optional.of(new TroubleException(TroubleKind.TLS_FILE, lonely));
-        }
-        return Optional.empty();
-    }
 
     static SslOptions options(TlsSettings tls) {
         SslOptions.Builder options = SslOptions.builder().jdkSslProvider();
@@ -48,8 +31,8 @@ final class TlsMaterial {
         if (!tls.certificateFile().isEmpty()) {
             options.keyManager(new File(tls.certificateFile()), new File(tls.keyFile()), new char[0]);
         }
-        if (!tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName())) {
-            options.sslParameters(() -> parameters(tls.serverName()));
+        if (hasName(tls)) {
+            options.sslParameters(() -> named(new SSLParameters(), tls));
         }
         return options.build();
     }
@@ -63,10 +46,7 @@ final class TlsMaterial {
             }
             SSLContext made = ((JdkSslContext) context.build()).context();
             SSLSocket socket = (SSLSocket) made.getSocketFactory().createSocket(plain, node.host(), node.port(), true);
-            SSLParameters parameters = socket.getSSLParameters();
-            if (!tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName())) {
-                parameters.setServerNames(List.of(new SNIHostName(tls.serverName())));
-            }
+            SSLParameters parameters = named(socket.getSSLParameters(), tls);
             if (tls.verification() == Verification.FULL) {
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
             }
@@ -86,9 +66,15 @@ final class TlsMaterial {
         };
     }
 
-    private static SSLParameters parameters(String serverName) {
-        SSLParameters parameters = new SSLParameters();
-        parameters.setServerNames(List.of(new SNIHostName(serverName)));
+    private static boolean hasName(TlsSettings tls) {
+        return !tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName());
+    }
+
+    /** Adds the name for SNI. */
+    private static SSLParameters named(SSLParameters parameters, TlsSettings tls) {
+        if (hasName(tls)) {
+            parameters.setServerNames(List.of(new SNIHostName(tls.serverName())));
+        }
         return parameters;
     }
 }

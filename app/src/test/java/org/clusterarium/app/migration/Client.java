@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.app.servers.GatewayOptions;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.app.servers.ServerConnection;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** A client of a test, for one thread. It knows nothing of the migration's own way to the servers. */
 final class Client implements AutoCloseable {
     private final ServerGateway gateway = gateway();
-    private final Map<NodeAddress, ServerConnection> open = new HashMap<>();
+    private final Map<NodeAddress, DirectSocket> open = new HashMap<>();
 
     static ServerGateway gateway() {
         return ServerGateway.brief(
@@ -33,7 +33,7 @@ final class Client implements AutoCloseable {
     /** Without an answer, all replies are {@link NodeReply.Unreachable}. */
     List<NodeReply> send(NodeAddress server, List<Command> commands) {
         try {
-            ServerConnection connection = open.get(server);
+            DirectSocket connection = open.get(server);
             if (connection == null) {
                 connection = gateway.forMigration(server, NodeCommand.of("PING"));
                 open.put(server, connection);
@@ -42,13 +42,9 @@ final class Client implements AutoCloseable {
             CommandBuffer buffer = new CommandBuffer();
             commands.forEach(command -> command.writeTo(buffer));
             connection.write(buffer);
-            List<NodeReply> replies = new ArrayList<>();
-            while (replies.size() < commands.size()) {
-                replies.add(connection.reply());
-            }
-            return replies;
+            return connection.replies(commands.size());
         } catch (IOException e) {
-            Optional.ofNullable(open.remove(server)).ifPresent(ServerConnection::close);
+            Optional.ofNullable(open.remove(server)).ifPresent(DirectSocket::close);
             return Collections.nCopies(commands.size(), new NodeReply.Unreachable(e.toString(), TroubleKind.LOST));
         }
     }
@@ -82,7 +78,7 @@ final class Client implements AutoCloseable {
 
     @Override
     public void close() {
-        open.values().forEach(ServerConnection::close);
+        open.values().forEach(DirectSocket::close);
         gateway.close();
     }
 }

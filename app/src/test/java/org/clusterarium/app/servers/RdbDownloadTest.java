@@ -41,7 +41,9 @@ class RdbDownloadTest {
             }
             KeyReading reading = new KeyReading((name, bytes, size) -> {});
 
-            reading.read("a server", sink -> new RdbDownload(options, redis.address(), largeBytes).to(sink));
+            try (DirectSocket socket = DirectSocket.open(options, redis.address())) {
+                reading.read("a server", sink -> new RdbDownload(socket, redis.address()).to(sink, largeBytes));
+            }
 
             assertThat(reading.result().sources()).singleElement().satisfies(source -> {
                 assertThat(source.problem()).isEmpty();

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -130,6 +132,49 @@ public interface ClusterGateway extends AutoCloseable {
         /** How many commands came between two moments; {@link Double#NaN} if keys moved meanwhile. */
         public double since(OwnCommands earlier) {
             return begun == earlier.ended ? answered - earlier.answered : Double.NaN;
+        }
+    }
+
+    /** Counts the commands that nodes answer for this program, so that they are not taken for the work of clients. */
+    final class CommandCount {
+        /** With these, keys move, or a program watches how servers move them. */
+        private static final Set<String> MOVING = Set.of(
+                "MIGRATE",
+                "RESTORE-ASKING",
+                "DEL",
+                "CLUSTER MIGRATESLOTS",
+                "CLUSTER GETSLOTMIGRATIONS",
+                "CLUSTER MIGRATION");
+
+        private final Map<String, AtomicLong> answered = new ConcurrentHashMap<>();
+        private final AtomicLong begun = new AtomicLong();
+        private final AtomicLong ended = new AtomicLong();
+
+        public void sending(List<NodeCommand> commands) {
+            if (isMoving(commands)) {
+                begun.incrementAndGet();
+            }
+        }
+
+        public void answered(NodeAddress node, List<NodeCommand> commands, int replies) {
+            answered.computeIfAbsent(node.hostAndPort(), first -> new AtomicLong())
+                    .addAndGet(replies);
+            if (isMoving(commands)) {
+                ended.incrementAndGet();
+            }
+        }
+
+        public OwnCommands of(NodeAddress node) {
+            AtomicLong count = answered.get(node.hostAndPort());
+            // what ends between the two reads still counts as under way
+            long over = ended.get();
+            return new OwnCommands(count == null ? 0 : count.get(), begun.get(), over);
+        }
+
+        private static boolean isMoving(List<NodeCommand> commands) {
+            return commands.stream()
+                    .anyMatch(command -> MOVING.contains(
+                            command.name().equals("CLUSTER") ? "CLUSTER " + command.subcommand() : command.name()));
         }
     }
 }

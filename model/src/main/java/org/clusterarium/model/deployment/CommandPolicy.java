@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.CommandPolicy.ArgumentLimit;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
 
 /**
  * Which commands a connection's mode permits. An allow-list: what is not named is refused, so that commands of servers newer than
@@ -190,6 +191,9 @@ public final class CommandPolicy {
             "ZADD",
             "ZREM");
 
+    /** Questions whose answer grows with what clients do. */
+    private static final Set<String> GROWING = Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST");
+
     private CommandPolicy() {}
 
     /** Whether a connection in the mode may send the command, with numbers that do not hold the server up for long. */
@@ -234,6 +238,13 @@ public final class CommandPolicy {
     /** Whether the reply can have values of the user, which belong into no log. */
     public static boolean tellsValues(NodeCommand command) {
         return VALUES.contains(command.name()) || EDITS.contains(command.name());
+    }
+
+    /** How long the reply can be. */
+    public static ReplyBound bound(NodeCommand command) {
+        return changesNothing(command) && !tellsValues(command) && !GROWING.contains(command.words())
+                ? ReplyBound.QUESTION
+                : ReplyBound.DATA;
     }
 
     private static boolean isNamed(Map<String, Set<String>> list, NodeCommand command) {

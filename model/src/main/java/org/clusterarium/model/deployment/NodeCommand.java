@@ -66,6 +66,17 @@ public final class NodeCommand {
     }
 
     /**
+     * The same for a list of words, the name first.
+     *
+     * @throws IllegalArgumentException if the name is missing or empty
+     */
+    public static NodeCommand of(List<String> words) {
+        return ofBytes(words.stream()
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList());
+    }
+
+    /**
      * For arguments that are not text, such as binary keys.
      *
      * @param arguments the name first
@@ -92,8 +103,8 @@ public final class NodeCommand {
         return ofBytes(words);
     }
 
-    /** As {@link #ofBytes}, for neighbours who change neither the list nor what is in it: a move of slots makes hundred thousands. */
-    static NodeCommand sharing(List<byte[]> arguments) {
+    /** As {@link #ofBytes}, without copies: the caller must not change the list or its arrays. Moves and migrations make millions of commands. */
+    public static NodeCommand sharing(List<byte[]> arguments) {
         return new NodeCommand(arguments);
     }
 

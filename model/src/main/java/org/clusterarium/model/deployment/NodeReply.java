@@ -2,6 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import org.clusterarium.model.text.PlainText;
 public sealed interface NodeReply {
     /** Simple and bulk strings, and what RESP3 adds to them. */
     record Text(byte[] bytes) implements NodeReply {
+        public static final Text OK = of("OK");
+
         public static Text of(String text) {
             return new Text(text.getBytes(StandardCharsets.UTF_8));
         }
@@ -22,19 +25,19 @@ public sealed interface NodeReply {
             return PlainText.lines(exact());
         }
 
-        /** As it came: only to send it to a server again, or for JSON. */
+        @Override
         public String exact() {
             return new String(bytes, StandardCharsets.UTF_8);
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Text && java.util.Arrays.equals(bytes, ((Text) other).bytes);
+            return other instanceof Text text && Arrays.equals(bytes, text.bytes);
         }
 
         @Override
         public int hashCode() {
-            return java.util.Arrays.hashCode(bytes);
+            return Arrays.hashCode(bytes);
         }
 
         @Override
@@ -87,6 +90,9 @@ public sealed interface NodeReply {
 
     /** There was no answer: not connected, connection lost or time over. Whether the command was executed is unknown. */
     record Unreachable(String reason, TroubleKind kind) implements NodeReply {
+        public static final Unreachable CLOSED =
+                new Unreachable("the connection ended before the answer", TroubleKind.LOST);
+
         /** @param reason may quote the server, such as its certificate */
         public Unreachable {
             reason = PlainText.line(reason);
@@ -124,6 +130,11 @@ public sealed interface NodeReply {
     /** The reply as text if it is one; maybe of several lines. */
     default Optional<String> text() {
         return this instanceof Text ? Optional.of(((Text) this).utf8()) : Optional.empty();
+    }
+
+    /** The text as it came, empty for a reply of another kind. Use it only to compare, to send it to a server again, or for JSON. */
+    default String exact() {
+        return "";
     }
 
     /** The same for a name or a value, which cannot forge a line. */

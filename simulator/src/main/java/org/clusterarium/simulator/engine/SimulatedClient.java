@@ -6,16 +6,18 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import org.clusterarium.embeddednode.resp.Reply;
-import org.clusterarium.embeddednode.resp.ReplyParser;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.simulator.network.Endpoint;
 import org.clusterarium.simulator.network.SimulatedConnection;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection to one node of a simulation. Commands are answered in order; when the connection ends, the rest fails. */
 public final class SimulatedClient implements Endpoint {
-    private final Deque<Consumer<Reply>> expected = new ArrayDeque<>();
-    private final ReplyParser parser = new ReplyParser();
+    private final Deque<Consumer<NodeReply>> expected = new ArrayDeque<>();
+    private final RespReader reader = new RespReader();
     private @Nullable SimulatedConnection connection;
     private boolean open = true;
 
@@ -30,8 +32,8 @@ public final class SimulatedClient implements Endpoint {
         return open;
     }
 
-    /** Sends a command; the consumer gets the reply, or {@link Reply#CLOSED} if the connection ends before. */
-    public void send(Consumer<Reply> whenAnswered, String... command) {
+    /** Sends a command; the consumer gets the reply, or {@link NodeReply.Unreachable#CLOSED} if the connection ends before. */
+    public void send(Consumer<NodeReply> whenAnswered, String... command) {
         send(
                 whenAnswered,
                 Arrays.stream(command)
@@ -40,16 +42,16 @@ public final class SimulatedClient implements Endpoint {
     }
 
     /** The same with arguments that need not be text. */
-    public void send(Consumer<Reply> whenAnswered, byte[][] arguments) {
+    public void send(Consumer<NodeReply> whenAnswered, byte[][] arguments) {
         if (!open || connection == null) {
-            whenAnswered.accept(Reply.CLOSED);
+            whenAnswered.accept(NodeReply.Unreachable.CLOSED);
             return;
         }
         expected.add(whenAnswered);
         connection.send(this, List.<byte[][]>of(arguments));
     }
 
-    /** Closes the connection; outstanding commands are answered with {@link Reply#CLOSED}. */
+    /** Closes the connection; outstanding commands are answered with {@link NodeReply.Unreachable#CLOSED}. */
     public void close() {
         if (open && connection != null) {
             connection.close(this);
@@ -62,12 +64,16 @@ public final class SimulatedClient implements Endpoint {
 
     @Override
     public void received(Object payload) {
-        parser.feed((byte[]) payload);
-        for (Reply reply = parser.next(); reply != null; reply = parser.next()) {
-            Consumer<Reply> consumer = expected.poll();
-            if (consumer != null) {
-                consumer.accept(reply);
+        reader.feed((byte[]) payload);
+        try {
+            for (NodeReply reply = reader.next(ReplyBound.DATA); reply != null; reply = reader.next(ReplyBound.DATA)) {
+                Consumer<NodeReply> consumer = expected.poll();
+                if (consumer != null) {
+                    consumer.accept(reply);
+                }
             }
+        } catch (TroubleException unreadable) {
+            throw new IllegalStateException(unreadable);
         }
     }
 
@@ -75,7 +81,7 @@ public final class SimulatedClient implements Endpoint {
     public void closed() {
         open = false;
         while (!expected.isEmpty()) {
-            expected.poll().accept(Reply.CLOSED);
+            expected.poll().accept(NodeReply.Unreachable.CLOSED);
         }
     }
 }

@@ -19,7 +19,7 @@ record ClusterSetup(LabOptions options, List<Candidate> nodes, LabTransport tran
     @Override
     public NodeId identify(NodeAddress server) throws IOException {
         try (OperatorConnection connection = new OperatorConnection(server, transport)) {
-            return new NodeId(connection.call("CLUSTER", "MYID").text());
+            return new NodeId(connection.call("CLUSTER", "MYID").exact());
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.scenario.ClusterLayout;
@@ -59,7 +59,7 @@ public final class LabFormation {
         for (NodeAddress member : layout.members()) {
             OperatorConnection connection = new OperatorConnection(member, transport);
             connections.add(connection);
-            NodeId id = new NodeId(connection.call("CLUSTER", "MYID").text());
+            NodeId id = new NodeId(connection.call("CLUSTER", "MYID").exact());
             ids.put(member, id);
             identified.accept(member, id);
         }
@@ -80,19 +80,19 @@ public final class LabFormation {
 
     private void awaitAcquainted() throws IOException, InterruptedException, LabStartException {
         for (int i = 0; i < connections.size(); i++) {
-            String nodes = connections.get(i).call("CLUSTER", "NODES").text();
+            String nodes = connections.get(i).call("CLUSTER", "NODES").exact();
             while (!ids.values().stream().map(NodeId::value).allMatch(nodes::contains)) {
-                pause("CLUSTER NODES", i, new Reply.Text(nodes));
-                nodes = connections.get(i).call("CLUSTER", "NODES").text();
+                pause("CLUSTER NODES", i, nodes);
+                nodes = connections.get(i).call("CLUSTER", "NODES").exact();
             }
         }
     }
 
     private void require(int member, String[] command) throws IOException, LabStartException {
-        Reply reply = connections.get(member).call(command);
+        NodeReply reply = connections.get(member).call(command);
         if (!reply.isOk()) {
-            throw new LabStartException("Node " + layout.members().get(member).hostAndPort() + " answered " + reply
-                    + " to " + String.join(" ", command));
+            throw new LabStartException("Node " + layout.members().get(member).hostAndPort() + " answered "
+                    + reply.complaint() + " to " + String.join(" ", command));
         }
     }
 
@@ -101,9 +101,9 @@ public final class LabFormation {
             Optional<NodeAddress> master = layout.masterOf(i);
             if (master.isPresent()) {
                 NodeId id = ids.get(master.get());
-                Reply reply = connections.get(i).call("CLUSTER", "REPLICATE", String.valueOf(id));
+                NodeReply reply = connections.get(i).call("CLUSTER", "REPLICATE", String.valueOf(id));
                 while (!reply.isOk()) {
-                    pause("CLUSTER REPLICATE", i, reply);
+                    pause("CLUSTER REPLICATE", i, reply.complaint());
                     reply = connections.get(i).call("CLUSTER", "REPLICATE", String.valueOf(id));
                 }
             }
@@ -113,15 +113,15 @@ public final class LabFormation {
     private void awaitOk() throws IOException, InterruptedException, LabStartException {
         String knowsAll = "cluster_known_nodes:" + layout.members().size() + "\r";
         for (int i = 0; i < connections.size(); i++) {
-            String info = connections.get(i).call("CLUSTER", "INFO").text();
+            String info = connections.get(i).call("CLUSTER", "INFO").exact();
             while (!info.contains("cluster_state:ok") || !info.contains(knowsAll)) {
-                pause("CLUSTER INFO", i, new Reply.Text(info));
-                info = connections.get(i).call("CLUSTER", "INFO").text();
+                pause("CLUSTER INFO", i, info);
+                info = connections.get(i).call("CLUSTER", "INFO").exact();
             }
         }
     }
 
-    private void pause(String what, int member, Reply last)
+    private void pause(String what, int member, String last)
             throws IOException, InterruptedException, LabStartException {
         if (System.nanoTime() > deadlineNanos) {
             throw new LabStartException("The cluster was not formed within " + LIMIT_SECONDS + " s: node "

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import org.clusterarium.embeddednode.resp.Reply;
-import org.clusterarium.embeddednode.resp.ReplyParser;
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** A blocking connection for the few commands that form a lab: it is up long before a client library would be loaded. */
@@ -16,8 +18,7 @@ public final class OperatorConnection implements Closeable {
 
     private final Socket socket;
     private final InputStream input;
-    private final ReplyParser parser = new ReplyParser(StandardCharsets.ISO_8859_1);
-    private final byte[] chunk = new byte[16 * 1024];
+    private final RespReader reader = new RespReader();
 
     /** @throws IOException if the node does not accept the connection within 5 s */
     public OperatorConnection(NodeAddress node) throws IOException {
@@ -38,25 +39,19 @@ public final class OperatorConnection implements Closeable {
         }
     }
 
-    /** Sends a command and waits for its reply. Each letter stands for one byte, so keys of any bytes can be sent back. */
-    public Reply call(String... command) throws IOException {
-        StringBuilder request = new StringBuilder("*" + command.length + "\r\n");
-        for (String word : command) {
-            request.append('$')
-                    .append(word.length())
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
-        }
-        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
-        Reply reply = parser.next();
-        while (reply == null) {
-            int count = input.read(chunk);
-            if (count < 0) {
+    /** Sends a command and waits for its reply. */
+    public NodeReply call(String... command) throws IOException {
+        return call(NodeCommand.of(List.of(command)));
+    }
+
+    /** The same for arguments that need not be text. */
+    public NodeReply call(NodeCommand command) throws IOException {
+        socket.getOutputStream().write(command.encoded());
+        NodeReply reply;
+        while ((reply = reader.next(ReplyBound.DATA)) == null) {
+            if (reader.fill(input) < 0) {
                 throw new IOException("The node closed the connection");
             }
-            parser.feed(chunk, count);
-            reply = parser.next();
         }
         return reply;
     }

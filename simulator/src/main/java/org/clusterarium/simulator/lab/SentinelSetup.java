@@ -63,15 +63,15 @@ final class SentinelSetup implements LabSetup {
             try (OperatorConnection connection = new OperatorConnection(sentinel.address(), transport)) {
                 identified.accept(
                         sentinel.address(),
-                        new NodeId(connection.call("SENTINEL", "MYID").text()));
-                String seen = connection.call("INFO", "sentinel").text();
+                        new NodeId(connection.call("SENTINEL", "MYID").exact()));
+                String seen = connection.call("INFO", "sentinel").exact();
                 while (!files.isComplete(seen)) {
                     if (System.nanoTime() > deadline) {
                         throw new LabStartException("The Sentinels did not find each other in time: "
                                 + sentinel.address().hostAndPort() + " says " + seen);
                     }
                     TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-                    seen = connection.call("INFO", "sentinel").text();
+                    seen = connection.call("INFO", "sentinel").exact();
                 }
             }
         }

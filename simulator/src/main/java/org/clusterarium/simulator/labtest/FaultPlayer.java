@@ -1,6 +1,7 @@
 package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.labtest.Server.State;
 import org.clusterarium.simulator.survival.TestedFault;
@@ -158,8 +160,8 @@ final class FaultPlayer {
                 .limit(MOVED_SLOTS)
                 .map(String::valueOf)
                 .toList();
-        String from = source.require("CLUSTER", "MYID").text();
-        String to = target.require("CLUSTER", "MYID").text();
+        String from = source.require("CLUSTER", "MYID").exact();
+        String to = target.require("CLUSTER", "MYID").exact();
         for (String slot : slots) {
             target.require("CLUSTER", "SETSLOT", slot, "IMPORTING", from);
             source.require("CLUSTER", "SETSLOT", slot, "MIGRATING", to);
@@ -175,12 +177,13 @@ final class FaultPlayer {
     }
 
     private static void moveKeys(String slot, Server source, Server target) {
-        while (source.require("CLUSTER", "GETKEYSINSLOT", slot, "100") instanceof Reply.Items keys
+        while (source.require("CLUSTER", "GETKEYSINSLOT", slot, "100") instanceof NodeReply.Sequence keys
                 && !keys.items().isEmpty()) {
             Stream<String> command = Stream.of(
                     "MIGRATE", target.hidden().host(), "" + target.hidden().port(), "", "0", "5000", "REPLACE", "KEYS");
-            source.require(Stream.concat(command, keys.items().stream().map(Reply::text))
-                    .toArray(String[]::new));
+            source.require(NodeCommand.ofBytes(
+                    Stream.concat(command.map(word -> word.getBytes(StandardCharsets.UTF_8)), keys.texts().stream())
+                            .toList()));
         }
     }
 
@@ -192,7 +195,7 @@ final class FaultPlayer {
         master.require("CONFIG", "SET", "save", "3600 1");
         if (!logbook.await(patience, () -> {
             master.ask("BGSAVE");
-            return master.ask("INFO", "persistence").text().contains("rdb_last_bgsave_status:err");
+            return master.ask("INFO", "persistence").exact().contains("rdb_last_bgsave_status:err");
         })) {
             throw new LabTestException("The server " + master.name() + " did not notice its full disk.");
         }

@@ -76,8 +76,7 @@ public final class LabTest implements AutoCloseable {
 
     /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */
     public String serverName() {
-        InfoReply info =
-                InfoReply.parse(bed.servers().getFirst().ask("INFO", "server").text());
+        InfoReply info = InfoReply.of(bed.servers().getFirst().ask("INFO", "server"));
         return options.server().isEmpty()
                 ? "Java nodes"
                 : info.text("valkey_version")

@@ -53,7 +53,7 @@ record Roles(Testbed bed, String masterName) {
                         + address.get(1).text().orElse("");
                 masters.put(name, SlotSet.of(new SlotRange(0, HashSlot.COUNT - 1)));
             }
-        } else if (adviser.ask("CLUSTER", "INFO").text().contains("cluster_state:ok")) {
+        } else if (adviser.ask("CLUSTER", "INFO").exact().contains("cluster_state:ok")) {
             nodes(adviser).stream()
                     .filter(node -> !node.slots().isEmpty())
                     .forEach(node -> masters.put(node.name(), node.slots()));
@@ -62,12 +62,12 @@ record Roles(Testbed bed, String masterName) {
     }
 
     private static List<ClusterNode> nodes(Server server) {
-        String text = server.ask("CLUSTER", "NODES").text();
+        String text = server.ask("CLUSTER", "NODES").exact();
         return text.isEmpty() ? List.of() : ClusterNodesParser.parse(text).nodes();
     }
 
     private NodeReply sentinel(Server sentinel, String question) {
-        return Testbed.converted(sentinel.ask("SENTINEL", question, masterName));
+        return sentinel.ask("SENTINEL", question, masterName);
     }
 
     List<Server> replicasOf(Server master) {

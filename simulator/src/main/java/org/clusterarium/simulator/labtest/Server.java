@@ -2,8 +2,10 @@ package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.jspecify.annotations.Nullable;
@@ -102,18 +104,27 @@ final class Server {
         kill(State.DEAD);
     }
 
-    /** Asks behind the relay. Returns {@link Reply#CLOSED} if the server does not answer. */
-    Reply ask(String... command) {
-        Reply reply = line.ask(command);
+    /** Asks behind the relay. Returns {@link NodeReply.Unreachable#CLOSED} if the server does not answer. */
+    NodeReply ask(String... command) {
+        return ask(NodeCommand.of(List.of(command)));
+    }
+
+    private NodeReply ask(NodeCommand command) {
+        NodeReply reply = line.ask(command);
         // restarts and Sentinels close connections
-        return reply.equals(Reply.CLOSED) ? line.ask(command) : reply;
+        return reply.answered() ? reply : line.ask(command);
     }
 
     /** @throws LabTestException if the server answers with an error, or not at all */
-    Reply require(String... command) {
-        Reply reply = ask(command);
-        if (reply instanceof Reply.Failure failure) {
-            throw new LabTestException("The server " + name() + " answered " + command[0] + " with: " + failure.line());
+    NodeReply require(String... command) {
+        return require(NodeCommand.of(List.of(command)));
+    }
+
+    NodeReply require(NodeCommand command) {
+        NodeReply reply = ask(command);
+        if (!reply.isOk()) {
+            throw new LabTestException(
+                    "The server " + name() + " answered " + command.name() + " with: " + reply.complaint());
         }
         return reply;
     }
@@ -121,7 +132,7 @@ final class Server {
     private final class Line {
         private @Nullable OperatorConnection open;
 
-        synchronized Reply ask(String... command) {
+        synchronized NodeReply ask(NodeCommand command) {
             try {
                 OperatorConnection connection = open == null ? new OperatorConnection(hidden) : open;
                 open = connection;
@@ -129,7 +140,7 @@ final class Server {
             } catch (IOException e) {
                 Relay.closeQuietly(open);
                 open = null;
-                return Reply.CLOSED;
+                return NodeReply.Unreachable.CLOSED;
             }
         }
     }

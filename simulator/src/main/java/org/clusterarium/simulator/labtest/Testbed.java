@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -53,7 +52,7 @@ final class Testbed implements AutoCloseable {
             add(files.sentinel(node.address()), sentinels);
         }
         all.forEach(this::boot);
-        commands = CommandTable.parse(converted(servers.getFirst().require("COMMAND")), new NodeReply.Nothing());
+        commands = CommandTable.parse(servers.getFirst().require("COMMAND"), new NodeReply.Nothing());
         if (sentinels.isEmpty()) {
             for (Server server : servers) {
                 relay.listen(server, server.announced().busPort());
@@ -67,17 +66,6 @@ final class Testbed implements AutoCloseable {
         kind.add(server);
         all.add(server);
         relay.listen(server, server.announced().port());
-    }
-
-    static NodeReply converted(Reply reply) {
-        return switch (reply) {
-            case Reply.Text text -> NodeReply.Text.of(text.value());
-            case Reply.Number number -> new NodeReply.Whole(number.value());
-            case Reply.Items items ->
-                new NodeReply.Sequence(
-                        items.items().stream().map(Testbed::converted).toList());
-            default -> new NodeReply.Nothing();
-        };
     }
 
     /** Servers and Sentinels. */
@@ -106,7 +94,7 @@ final class Testbed implements AutoCloseable {
     void boot(Server server) {
         server.start();
         relay.dropHeld(server);
-        if (!logbook.await(START, () -> !server.ask("PING").equals(Reply.CLOSED))) {
+        if (!logbook.await(START, () -> server.ask("PING").answered())) {
             throw new LabTestException("The server " + server.name()
                     + " does not answer. The test needs Redis 7.0 or newer, or Valkey." + lastWords(server));
         }
@@ -153,13 +141,13 @@ final class Testbed implements AutoCloseable {
 
     /** What {@code INFO replication} says; no fields if the server does not answer. */
     InfoReply replication(Server server) {
-        InfoReply info = InfoReply.parse(server.ask("INFO", "replication").text());
+        InfoReply info = InfoReply.of(server.ask("INFO", "replication"));
         learn(server, info);
         return info;
     }
 
     private Optional<Lineage.Position> position(Server server) {
-        return learn(server, InfoReply.parse(server.ask("INFO", "replication").text()));
+        return learn(server, InfoReply.of(server.ask("INFO", "replication")));
     }
 
     private Optional<Lineage.Position> learn(Server server, InfoReply info) {

@@ -2,7 +2,7 @@ package org.clusterarium.simulator.scenario;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.simulator.engine.SimulatedClient;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
@@ -26,7 +26,7 @@ public final class NodeConversation {
     }
 
     /** Sends a command ten times per second until the reply is as wanted; then tells it. */
-    public void until(Predicate<Reply> wanted, Consumer<Reply> done, String... command) {
+    public void until(Predicate<NodeReply> wanted, Consumer<NodeReply> done, String... command) {
         if (!client.isOpen()) {
             client = simulation.connect(node);
         }

@@ -3,7 +3,7 @@ package org.clusterarium.simulator.scenario;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 
@@ -36,7 +36,7 @@ public final class OperatorQuestions {
         return healthy;
     }
 
-    void ask(NodeConversation operator, Predicate<Reply> wanted, Consumer<Reply> done, String... command) {
+    void ask(NodeConversation operator, Predicate<NodeReply> wanted, Consumer<NodeReply> done, String... command) {
         pending++;
         operator.until(
                 wanted,
@@ -54,16 +54,17 @@ public final class OperatorQuestions {
         return settled;
     }
 
-    static boolean isHealthy(Reply reply, int known) {
-        String text = reply.text();
+    static boolean isHealthy(NodeReply reply, int known) {
+        String text = reply.exact();
         return text.contains("cluster_state:ok")
                 && text.contains("cluster_slots_ok:16384")
                 && text.contains("cluster_known_nodes:" + known + "\r");
     }
 
-    private static boolean isInSync(Reply reply) {
-        return reply instanceof Reply.Items role
-                && (role.items().getFirst().text().equals("master")
-                        || role.items().size() > 3 && role.items().get(3).text().equals("connected"));
+    private static boolean isInSync(NodeReply reply) {
+        return reply instanceof NodeReply.Sequence role
+                && (role.items().getFirst().exact().equals("master")
+                        || role.items().size() > 3
+                                && role.items().get(3).exact().equals("connected"));
     }
 }

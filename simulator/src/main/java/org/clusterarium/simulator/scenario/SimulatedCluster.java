@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.engine.SimulatedNode;
@@ -63,21 +63,21 @@ public final class SimulatedCluster {
         Map<NodeAddress, String> ids = new TreeMap<>(java.util.Comparator.comparing(NodeAddress::hostAndPort));
         for (NodeConversation operator : operators) {
             int member = operator.node().index();
-            layout.claims(member).forEach(claim -> questions.ask(operator, Reply::isOk, reply -> {}, claim));
+            layout.claims(member).forEach(claim -> questions.ask(operator, NodeReply::isOk, reply -> {}, claim));
             questions.ask(
                     operator,
-                    reply -> !reply.text().isEmpty(),
-                    reply -> ids.put(operator.node().address(), reply.text()),
+                    reply -> !reply.exact().isEmpty(),
+                    reply -> ids.put(operator.node().address(), reply.exact()),
                     "CLUSTER",
                     "MYID");
         }
         boolean formed = questions.settle(limitMicros);
         operators.forEach(operator -> layout.meets(operator.node().index())
-                .forEach(meet -> questions.ask(operator, Reply::isOk, reply -> {}, meet)));
+                .forEach(meet -> questions.ask(operator, NodeReply::isOk, reply -> {}, meet)));
         formed = formed && questions.settle(limitMicros);
         operators.forEach(operator -> layout.masterOf(operator.node().index())
                 .ifPresent(master -> questions.ask(
-                        operator, Reply::isOk, reply -> {}, "CLUSTER", "REPLICATE", ids.getOrDefault(master, ""))));
+                        operator, NodeReply::isOk, reply -> {}, "CLUSTER", "REPLICATE", ids.getOrDefault(master, ""))));
         formed = formed && questions.settle(limitMicros) && awaitHealthy(limitMicros);
         operators.forEach(NodeConversation::close);
         return formed;

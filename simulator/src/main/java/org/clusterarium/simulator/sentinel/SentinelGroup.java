@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.embeddednode.node.ServerKind;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.simulator.engine.CoreFactory;
 import org.clusterarium.simulator.engine.SimulatedClient;
 import org.clusterarium.simulator.engine.SimulatedNode;
@@ -106,7 +106,7 @@ final class SentinelGroup {
             SimulatedClient client = simulation.connect(node);
             clients.add(client);
             if (node.address().port() == SENTINEL_PORT) {
-                client.send(reply -> answers.put(node.toString(), reply.text()), "INFO", "sentinel");
+                client.send(reply -> answers.put(node.toString(), reply.exact()), "INFO", "sentinel");
             } else {
                 client.send(reply -> answers.put(node.toString(), role(reply)), "ROLE");
             }
@@ -120,16 +120,16 @@ final class SentinelGroup {
         return wrong.toString();
     }
 
-    private static String role(Reply reply) {
-        if (!(reply instanceof Reply.Items role) || role.items().isEmpty()) {
+    private static String role(NodeReply reply) {
+        if (!(reply instanceof NodeReply.Sequence role) || role.items().isEmpty()) {
             return "no answer";
         }
-        List<Reply> items = role.items();
-        if (!items.getFirst().text().equals("slave")) {
-            return items.getFirst().text();
+        List<NodeReply> items = role.items();
+        if (!items.getFirst().exact().equals("slave")) {
+            return items.getFirst().exact();
         }
-        long port = items.get(2) instanceof Reply.Number number ? number.value() : 0;
-        return items.get(3).text() + " to " + items.get(1).text() + ":" + port;
+        long port = items.get(2) instanceof NodeReply.Whole number ? number.value() : 0;
+        return items.get(3).exact() + " to " + items.get(1).exact() + ":" + port;
     }
 
     private String disagreement(int master, Map<String, String> answers) {

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.clusterarium.embeddednode.core.NodeRandom;
-import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -70,7 +69,10 @@ final class VirtualGateway implements ClusterGateway {
                     .nodeAt(address)
                     .filter(node -> node.state() == ProcessState.RUNNING)
                     .ifPresentOrElse(
-                            node -> client(node).send(reply -> answer.complete(answer(reply)), words(command)),
+                            node -> client(node)
+                                    .send(
+                                            reply -> answer.complete(reply.answered() ? reply : unreachable()),
+                                            words(command)),
                             () -> answer.complete(unreachable()));
         });
         return answer;
@@ -83,19 +85,6 @@ final class VirtualGateway implements ClusterGateway {
     private SimulatedClient client(SimulatedNode node) {
         return clients.compute(
                 node, (key, client) -> client != null && client.isOpen() ? client : connector.apply(key));
-    }
-
-    private static NodeReply answer(Reply reply) {
-        return switch (reply) {
-            case Reply.Text text -> NodeReply.Text.of(text.value());
-            case Reply.Number number -> new NodeReply.Whole(number.value());
-            case Reply.Nothing nothing -> new NodeReply.Nothing();
-            case Reply.Items items ->
-                new NodeReply.Sequence(
-                        items.items().stream().map(VirtualGateway::answer).toList());
-            case Reply.Failure failure ->
-                failure.equals(Reply.CLOSED) ? unreachable() : new NodeReply.Failure(failure.line());
-        };
     }
 
     private static NodeReply unreachable() {

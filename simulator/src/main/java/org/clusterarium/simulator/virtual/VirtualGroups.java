@@ -110,7 +110,7 @@ final class VirtualGroups implements VirtualSetup {
             operators
                     .get(i)
                     .until(
-                            reply -> condition.isSo().test(reply.text()),
+                            reply -> condition.isSo().test(reply.exact()),
                             reply -> waitingFor--,
                             "INFO",
                             condition.section());

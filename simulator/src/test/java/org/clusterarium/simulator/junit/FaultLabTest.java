@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.clusterarium.simulator.labtest.Endpoints;
@@ -95,7 +95,7 @@ class FaultLabTest {
 
         Set<String> missing = ConcurrentHashMap.newKeySet();
         for (String key : acknowledged) {
-            if (send(lab.endpoints(), 0, "GET", key) instanceof Reply.Nothing) {
+            if (send(lab.endpoints(), 0, "GET", key) instanceof NodeReply.Nothing) {
                 missing.add(key);
             }
         }
@@ -107,29 +107,30 @@ class FaultLabTest {
         assertThat(reported).containsAll(missing);
         // a server can also acknowledge a write for which the client has stopped waiting
         for (String key : reported) {
-            assertThat(send(lab.endpoints(), 0, "GET", key)).as(key).isInstanceOf(Reply.Nothing.class);
+            assertThat(send(lab.endpoints(), 0, "GET", key)).as(key).isInstanceOf(NodeReply.Nothing.class);
         }
     }
 
     /** Asks the nodes in turn where the master is. */
-    private static Reply send(Endpoints lab, int turn, String... command) throws IOException {
+    private static NodeReply send(Endpoints lab, int turn, String... command) throws IOException {
         NodeAddress node = lab.nodes().get(turn % lab.nodes().size());
         if (!lab.masterName().isEmpty()) {
-            List<Reply> master =
-                    ((Reply.Items) call(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", lab.masterName())).items();
+            List<NodeReply> master =
+                    ((NodeReply.Sequence) call(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", lab.masterName())).items();
             return call(
                     NodeAddress.of(
-                            master.get(0).text(), Integer.parseInt(master.get(1).text())),
+                            master.get(0).exact(),
+                            Integer.parseInt(master.get(1).exact())),
                     command);
         }
-        Reply reply = call(node, command);
-        if (reply instanceof Reply.Failure failure && failure.line().startsWith("MOVED")) {
-            return call(NodeAddress.of(failure.line().split("[ :]")[2], node.port()), command);
+        NodeReply reply = call(node, command);
+        if (reply instanceof NodeReply.Failure failure && failure.message().startsWith("MOVED")) {
+            return call(NodeAddress.of(failure.message().split("[ :]")[2], node.port()), command);
         }
         return reply;
     }
 
-    private static Reply call(NodeAddress node, String... command) throws IOException {
+    private static NodeReply call(NodeAddress node, String... command) throws IOException {
         try (OperatorConnection connection = new OperatorConnection(node)) {
             return connection.call(command);
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Looks at labs from outside, as a client does. */
@@ -16,8 +16,8 @@ final class LabCalls {
     static String call(NodeAddress node, String... command) {
         try (OperatorConnection connection = new OperatorConnection(node)) {
             return switch (connection.call(command)) {
-                case Reply.Text text -> text.value();
-                case Reply.Failure failure -> failure.line();
+                case NodeReply.Text text -> text.exact();
+                case NodeReply.Failure failure -> failure.message();
                 default -> "";
             };
         } catch (IOException unreachable) {

@@ -8,9 +8,9 @@ import static org.clusterarium.simulator.lab.LabCalls.call;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class LabHostFaultsTest {
     private static String copy(NodeAddress replica, String key) {
         try (OperatorConnection client = new OperatorConnection(replica)) {
             client.call("READONLY");
-            return client.call("GET", key) instanceof Reply.Text text ? text.value() : "";
+            return client.call("GET", key) instanceof NodeReply.Text text ? text.exact() : "";
         } catch (IOException unreachable) {
             return "";
         }
@@ -89,7 +89,7 @@ class LabHostFaultsTest {
 
             try (OperatorConnection client = new OperatorConnection(master)) {
                 client.call("SET", key, "after");
-                assertThat(client.call("WAIT", "1", "300")).isEqualTo(new Reply.Number(0));
+                assertThat(client.call("WAIT", "1", "300")).isEqualTo(new NodeReply.Whole(0));
             }
             assertThat(copy(copies.getFirst(), key)).isEqualTo("after");
 

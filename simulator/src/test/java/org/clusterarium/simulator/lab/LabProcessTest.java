@@ -68,7 +68,7 @@ class LabProcessTest {
 
     private static String ask(NodeAddress sentinel, String... command) throws IOException {
         try (OperatorConnection connection = new OperatorConnection(sentinel)) {
-            return connection.call(command).text();
+            return connection.call(command).exact();
         }
     }
 }

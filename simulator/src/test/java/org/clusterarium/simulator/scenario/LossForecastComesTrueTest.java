@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.clusterarium.embeddednode.resp.Reply;
 import org.clusterarium.model.check.LossForecast;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -94,11 +94,11 @@ class LossForecastComesTrueTest {
     }
 
     private static String ask(Simulation simulation, SimulatedNode node, String... command) {
-        List<Reply> replies = new ArrayList<>();
+        List<NodeReply> replies = new ArrayList<>();
         var client = simulation.connect(node);
         client.send(replies::add, command);
         assertThat(simulation.runUntil(() -> !replies.isEmpty(), 5 * SECOND)).isTrue();
         client.close();
-        return replies.getFirst().text();
+        return replies.getFirst().exact();
     }
 }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.clusterarium.embeddednode.config.ServerVersion;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.simulator.engine.SimulatedClient;
 import org.clusterarium.simulator.engine.SimulatedNode;
@@ -35,9 +36,9 @@ class SlotMigrationTest {
         write();
     }
 
-    private Reply ask(SimulatedNode node, String... command) {
+    private NodeReply ask(SimulatedNode node, String... command) {
         SimulatedClient client = simulation.connect(node);
-        AtomicReference<Reply> answer = new AtomicReference<>();
+        AtomicReference<NodeReply> answer = new AtomicReference<>();
         client.send(answer::set, command);
         assertThat(simulation.runUntil(() -> answer.get() != null, 20 * SECOND)).isTrue();
         client.close();
@@ -45,11 +46,11 @@ class SlotMigrationTest {
     }
 
     private String say(SimulatedNode node, String... command) {
-        Reply reply = ask(node, command);
+        NodeReply reply = ask(node, command);
         return switch (reply) {
-            case Reply.Text text -> text.value();
-            case Reply.Number number -> Long.toString(number.value());
-            case Reply.Failure failure -> failure.line();
+            case NodeReply.Text text -> text.exact();
+            case NodeReply.Whole number -> Long.toString(number.value());
+            case NodeReply.Failure failure -> failure.message();
             default -> reply.toString();
         };
     }
@@ -114,9 +115,11 @@ class SlotMigrationTest {
     }
 
     private String newest(SimulatedNode node) {
-        Reply migrations = ask(node, "CLUSTER", "GETSLOTMIGRATIONS");
-        return migrations instanceof Reply.Items items && !items.items().isEmpty()
-                ? String.valueOf(items.items().getFirst())
+        NodeReply migrations = ask(node, "CLUSTER", "GETSLOTMIGRATIONS");
+        return migrations instanceof NodeReply.Sequence items && !items.items().isEmpty()
+                ? items.items().getFirst().items().stream()
+                        .map(NodeReply::exact)
+                        .collect(Collectors.joining(" "))
                 : "";
     }
 
@@ -124,7 +127,7 @@ class SlotMigrationTest {
         List<String> command = new ArrayList<>(List.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"));
         command.addAll(List.of(slots));
         command.addAll(List.of("NODE", target.id().orElseThrow().value()));
-        assertThat(ask(source, command.toArray(String[]::new)).isOk()).isTrue();
+        assertThat(ask(source, command.toArray(String[]::new))).isEqualTo(NodeReply.Text.OK);
     }
 
     private void awaitEnd(SimulatedNode node, String state) {

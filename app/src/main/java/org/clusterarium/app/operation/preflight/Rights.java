@@ -17,9 +17,9 @@ import org.clusterarium.app.operation.step.RequiredRights.Need;
 import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.app.servers.RelayCommands;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.parse.RelaySupport;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -127,8 +127,9 @@ public final class Rights {
                 .toList();
         boolean couldDo = ends.stream()
                 .allMatch(end -> context.gateway()
-                        .sendAll(end, List.of(RelaySupport.FIRST_QUESTION, RelaySupport.QUESTIONS.get(0)))
-                        .thenApply(told -> RelaySupport.withstands(told.get(0)) && RelaySupport.isPossible(told.get(1)))
+                        .sendAll(end, List.of(RelayCommands.FIRST_QUESTION, RelayCommands.QUESTIONS.get(0)))
+                        .thenApply(
+                                told -> RelayCommands.withstands(told.get(0)) && RelayCommands.isPossible(told.get(1)))
                         .exceptionally(refused -> false)
                         .toCompletableFuture()
                         .join());

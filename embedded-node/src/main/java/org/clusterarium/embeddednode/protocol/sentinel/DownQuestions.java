@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import java.util.List;
 import org.clusterarium.embeddednode.core.LogLevel;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 
 /**
  * Asks the other Sentinels about a master that this one finds down, with {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}. The same question is the request for a
@@ -51,17 +51,17 @@ final class DownQuestions {
         }
     }
 
-    private void answered(KnownSentinel other, Reply reply) {
+    private void answered(KnownSentinel other, NodeReply reply) {
         other.askedOn = null;
-        List<Reply> answer = reply instanceof Reply.Items items ? items.items() : List.of();
+        List<NodeReply> answer = reply.items();
         if (answer.size() < 3
-                || !(answer.get(0) instanceof Reply.Number down)
-                || !(answer.get(2) instanceof Reply.Number epoch)) {
+                || !(answer.get(0) instanceof NodeReply.Whole down)
+                || !(answer.get(2) instanceof NodeReply.Whole epoch)) {
             return;
         }
         other.answeredAt = sentinel.now();
         other.saysMasterDown = down.value() == 1;
-        String leader = answer.get(1).text();
+        String leader = answer.get(1).exact();
         if (!leader.equals(NOBODY)) {
             if (other.votedEpoch != epoch.value()) {
                 sentinel.server.log(LogLevel.WARNING, other.runId + " voted for " + leader + " " + epoch.value());

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,9 +62,9 @@ final class HelloExchange {
     }
 
     /** A message of a subscribed channel: {@code message}, channel, text. */
-    void received(List<Reply> message) {
-        if (message.get(1).text().equals(HelloMessage.CHANNEL)) {
-            received(message.get(2).text());
+    void received(List<NodeReply> message) {
+        if (message.get(1).exact().equals(HelloMessage.CHANNEL)) {
+            received(message.get(2).exact());
         }
     }
 

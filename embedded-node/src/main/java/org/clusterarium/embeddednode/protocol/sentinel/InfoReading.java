@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 
 /** Asks servers for INFO, and takes from it who they are, what they do, and which replicas a master has. */
@@ -32,12 +32,12 @@ final class InfoReading {
         }
     }
 
-    private void answered(WatchedServer server, Reply reply) {
+    private void answered(WatchedServer server, NodeReply reply) {
         server.infoAskedOn = null;
         boolean gone = server instanceof KnownReplica replica
                 && replica.master().replicas.get(replica.name) != replica;
-        if (!gone && reply instanceof Reply.Text text) {
-            read(server, text.value());
+        if (!gone && reply instanceof NodeReply.Text text) {
+            read(server, text.exact());
             sentinel.decideSoon(server.master());
         }
     }

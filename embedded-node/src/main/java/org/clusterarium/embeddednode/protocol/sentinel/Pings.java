@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
 
 /** Asks instances whether they are there. */
 final class Pings {
@@ -28,10 +28,10 @@ final class Pings {
     }
 
     /** A server that loads its data, or has lost its master, is there too. Any other error does not count as a sign of life. */
-    private void answered(Instance instance, Reply reply) {
+    private void answered(Instance instance, NodeReply reply) {
         InstanceLink link = instance.link;
-        String error = reply instanceof Reply.Failure failure ? failure.line() : "";
-        boolean pong = reply.text().startsWith("PONG");
+        String error = reply instanceof NodeReply.Failure failure ? failure.message() : "";
+        boolean pong = reply.exact().startsWith("PONG");
         link.answeredAt = sentinel.now();
         if (pong || error.startsWith("LOADING") || error.startsWith("MASTERDOWN")) {
             link.aliveAt = sentinel.now();

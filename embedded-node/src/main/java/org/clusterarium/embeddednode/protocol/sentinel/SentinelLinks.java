@@ -10,7 +10,9 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
-import org.clusterarium.embeddednode.resp.Reply;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ final class SentinelLinks {
     }
 
     /** @param messages gets what arrives on subscribed channels: the word {@code message}, then channel and text */
-    ServerConnection open(InstanceAddress to, InstanceLink link, Consumer<List<Reply>> messages) {
+    ServerConnection open(InstanceAddress to, InstanceLink link, Consumer<List<NodeReply>> messages) {
         ServerConnection connection = new ServerConnection(this, ++lastNumber, server.nowMillis(), link, messages);
         open.put(connection.number, connection);
         String source = server.config().get(Directives.BIND_SOURCE_ADDR);
@@ -74,8 +76,10 @@ final class SentinelLinks {
     private void receive(ServerConnection connection, byte[] bytes) {
         try {
             connection.received(bytes, server.nowMillis());
-        } catch (IllegalStateException e) {
-            server.log(LogLevel.VERBOSE, "Closing a connection that does not speak RESP: " + e.getMessage());
+        } catch (TroubleException e) {
+            server.log(
+                    LogLevel.VERBOSE,
+                    "Closing a connection that does not speak RESP: " + PlainText.line(String.valueOf(e.getMessage())));
             close(connection);
         }
     }

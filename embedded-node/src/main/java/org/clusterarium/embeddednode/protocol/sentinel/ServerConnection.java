@@ -6,8 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
-import org.clusterarium.embeddednode.resp.Reply;
-import org.clusterarium.embeddednode.resp.ReplyParser;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to the client port of an instance. Commands may be given at once; they leave when it is connected. */
@@ -19,14 +21,14 @@ final class ServerConnection {
 
     private final SentinelLinks connections;
     private final InstanceLink link;
-    private final Consumer<List<Reply>> messages;
-    private final Deque<Consumer<Reply>> waiting = new ArrayDeque<>();
+    private final Consumer<List<NodeReply>> messages;
+    private final Deque<Consumer<NodeReply>> waiting = new ArrayDeque<>();
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
-    private final ReplyParser parser = new ReplyParser();
+    private final RespReader reader = new RespReader();
     private @Nullable String localIp;
 
     ServerConnection(
-            SentinelLinks connections, long number, long now, InstanceLink link, Consumer<List<Reply>> messages) {
+            SentinelLinks connections, long number, long now, InstanceLink link, Consumer<List<NodeReply>> messages) {
         this.connections = connections;
         this.number = number;
         this.openedAt = now;
@@ -51,7 +53,7 @@ final class ServerConnection {
     }
 
     /** Sends a command. The consumer gets the answer; nothing if the connection ends before. */
-    void send(Consumer<Reply> answered, String... command) {
+    void send(Consumer<NodeReply> answered, String... command) {
         waiting.add(answered);
         byte[] bytes = CommandEncoder.encode(command);
         if (localIp == null) {
@@ -69,15 +71,17 @@ final class ServerConnection {
         }
     }
 
-    /** @throws IllegalStateException if this is no server */
-    void received(byte[] bytes, long now) {
+    /** @throws TroubleException if this is no server */
+    void received(byte[] bytes, long now) throws TroubleException {
         heardAt = now;
-        parser.feed(bytes);
-        for (Reply reply = parser.next(); reply != null; reply = parser.next()) {
+        reader.feed(bytes);
+        for (NodeReply reply = reader.next(ReplyBound.QUESTION);
+                reply != null;
+                reply = reader.next(ReplyBound.QUESTION)) {
             if (isMessage(reply)) {
-                messages.accept(((Reply.Items) reply).items());
+                messages.accept(reply.items());
             } else {
-                Consumer<Reply> answered = waiting.poll();
+                Consumer<NodeReply> answered = waiting.poll();
                 if (answered != null) {
                     answered.accept(reply);
                 }
@@ -85,9 +89,7 @@ final class ServerConnection {
         }
     }
 
-    private static boolean isMessage(Reply reply) {
-        return reply instanceof Reply.Items items
-                && items.items().size() == 3
-                && items.items().get(0).text().equals("message");
+    private static boolean isMessage(NodeReply reply) {
+        return reply.items().size() == 3 && reply.items().get(0).exact().equals("message");
     }
 }

@@ -8,28 +8,31 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 
-class RespReplyReaderTest {
+class DirectSocketTest {
     @Test
     void afterASilenceNothingIsReadAgain() throws IOException {
+        GatewayOptions options =
+                GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.REMOTE);
         try (ServerSocket server = new ServerSocket(0);
-                Socket client = new Socket("127.0.0.1", server.getLocalPort());
+                DirectSocket client = DirectSocket.open(options, NodeAddress.of("127.0.0.1", server.getLocalPort()));
                 Socket node = server.accept()) {
-            RespReplyReader reader = new RespReplyReader(
-                    client.getInputStream(), NodeAddress.of("127.0.0.1", server.getLocalPort()), 10_000);
             node.getOutputStream().write("+first\r\n".getBytes(StandardCharsets.US_ASCII));
-            client.setSoTimeout(10_000);
-            assertThat(reader.reply(ReplyBound.QUESTION)).isEqualTo(NodeReply.Text.of("first"));
+            client.patience(10_000);
+            assertThat(client.reply()).isEqualTo(NodeReply.Text.of("first"));
 
-            client.setSoTimeout(20);
-            assertThatThrownBy(() -> reader.reply(ReplyBound.QUESTION)).isInstanceOf(SocketTimeoutException.class);
+            client.patience(20);
+            assertThatThrownBy(client::reply).isInstanceOf(SocketTimeoutException.class);
 
-            client.setSoTimeout(10_000);
+            client.patience(10_000);
             node.getOutputStream().write("+second\r\n".getBytes(StandardCharsets.US_ASCII));
-            assertThat(reader.reply(ReplyBound.QUESTION)).isEqualTo(NodeReply.Text.of("second"));
+            assertThat(client.reply()).isEqualTo(NodeReply.Text.of("second"));
         }
     }
 }

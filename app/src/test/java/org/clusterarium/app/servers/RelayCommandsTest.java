@@ -1,4 +1,4 @@
-package org.clusterarium.model.deployment;
+package org.clusterarium.app.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,13 +7,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.CommandText;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
-import org.clusterarium.model.parse.RelaySupport;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
-class SlotRelayTest {
+class RelayCommandsTest {
     private static final NodeReply.Whole SECOND = new NodeReply.Whole(1_000);
     private static final SlotRelay.Load LOAD = new SlotRelay.Load(7, bytes("a", "gone", "b", "c"));
 
@@ -31,7 +33,8 @@ class SlotRelayTest {
 
     private static String copied(NodeReply read) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
-        SlotRelay.Copies copies = LOAD.copy(
+        SlotRelay.Load copies = RelayCommands.copy(
+                LOAD,
                 read,
                 text -> ("<" + new String(text, StandardCharsets.UTF_8) + ">").getBytes(StandardCharsets.UTF_8),
                 buffer);
@@ -66,14 +69,14 @@ class SlotRelayTest {
     @Test
     void slotsAreReleasedTogetherAndEachIsToldOf() throws IOException {
         CommandBuffer buffer = new CommandBuffer();
-        SlotRelay.release(
+        RelayCommands.release(
                         new NodeId("0123456789".repeat(4)),
-                        List.of(new SlotRelay.Copies(7, bytes("a", "b")), new SlotRelay.Copies(8, bytes("c"))))
+                        List.of(new SlotRelay.Load(7, bytes("a", "b")), new SlotRelay.Load(8, bytes("c"))))
                 .forEach(buffer::add);
         assertThat(wire(buffer))
                 .startsWith("MULTI EVAL ")
                 .endsWith(" 0 " + "0123456789".repeat(4) + " 7 2 a b 8 1 c EXEC ");
-        assertThat(SlotRelay.outcomes(
+        assertThat(RelayCommands.outcomes(
                         list(list(new NodeReply.Whole(0), new NodeReply.Whole(2), new NodeReply.Whole(-1))), 3))
                 .containsExactly(SlotRelay.DONE, SlotRelay.KEYS_LEFT, SlotRelay.DECLINED);
     }
@@ -85,7 +88,7 @@ class SlotRelayTest {
                         list(),
                         list(new NodeReply.Failure("ERR Target node is not a master")),
                         new NodeReply.Failure("EXECABORT")))
-                .allSatisfy(told -> assertThat(SlotRelay.outcomes(told, 2))
+                .allSatisfy(told -> assertThat(RelayCommands.outcomes(told, 2))
                         .containsExactly(SlotRelay.DECLINED, SlotRelay.DECLINED));
     }
 
@@ -106,15 +109,16 @@ class SlotRelayTest {
         NodeReply watch = list("watch", new NodeReply.Whole(-2), list("noscript", "fast"));
         NodeReply setslot = list("cluster|setslot", new NodeReply.Whole(-4), list("admin", "stale"));
         NodeReply ok = NodeReply.Text.of("OK");
-        assertThat(RelaySupport.shownBy(List.of(list(watch, setslot), ok))).isTrue();
-        assertThat(RelaySupport.withstands(redis)).isTrue();
-        assertThat(RelaySupport.withstands(valkey)).isFalse();
-        assertThat(RelaySupport.withstands(NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
+        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), ok))).isTrue();
+        assertThat(RelayCommands.withstands(redis)).isTrue();
+        assertThat(RelayCommands.withstands(valkey)).isFalse();
+        assertThat(RelayCommands.withstands(
+                        NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
                 .isFalse();
-        assertThat(RelaySupport.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
+        assertThat(RelayCommands.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
                 .as("servers before 7.0")
                 .isFalse();
-        assertThat(RelaySupport.shownBy(List.of(list(watch, setslot), new NodeReply.Failure("NOPERM"))))
+        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), new NodeReply.Failure("NOPERM"))))
                 .isFalse();
     }
 }
