@@ -351,6 +351,24 @@ public final class SampleOperations implements Operations {
                 now.problem()));
     }
 
+    /** The operation was asked to go on, and could not. */
+    public void refuses(Reason why) {
+        OperationProgress now = current.orElseThrow();
+        current = Optional.of(new OperationProgress(
+                now.state(),
+                now.doneSlots(),
+                now.allSlots(),
+                now.slotsByStep(),
+                now.movedKeys(),
+                now.travelling(),
+                now.elapsedMillis(),
+                now.remainingMillis(),
+                now.pace(),
+                false,
+                now.awaited(),
+                Optional.of(why)));
+    }
+
     /** The step under way asks the person about this. */
     public void asks(Reason why) {
         OperationProgress now = current.orElseThrow();

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation;
 
 import java.util.Set;
-import org.clusterarium.model.operation.MoveOptions;
+import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
 

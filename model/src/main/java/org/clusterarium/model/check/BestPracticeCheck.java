@@ -21,9 +21,7 @@ public final class BestPracticeCheck {
     public static List<Finding> check(ClusterObservation observation) {
         ClusterTopology merged = MergedView.of(observation.views());
         List<Finding> findings = new ArrayList<>();
-        List<ClusterNode> masters = merged.masters().stream()
-                .filter(master -> !master.slots().isEmpty())
-                .toList();
+        List<ClusterNode> masters = merged.owners();
         if (!masters.isEmpty()) {
             int share = merged.assignedSlots().size() / masters.size();
             masters.stream()

@@ -45,6 +45,16 @@ public record ClusterObservation(
         return hosts.getOrDefault(node.id(), node.address().host());
     }
 
+    /** {@link NodeFacts#UNKNOWN} for a node that was not asked. */
+    public NodeFacts factsOf(NodeId node) {
+        return facts.getOrDefault(node, NodeFacts.UNKNOWN);
+    }
+
+    /** Its answers to CONFIG GET; empty if it gave none. */
+    public Map<String, String> settingsOf(NodeId node) {
+        return configuration.getOrDefault(node, Map.of());
+    }
+
     private static <V> Map<NodeId, V> sorted(Map<NodeId, V> map) {
         return Collections.unmodifiableMap(new TreeMap<>(map));
     }

@@ -51,6 +51,9 @@ public final class ConfigurationCheck {
     /** Which replica Sentinels promote first; nodes may differ in it, and in {@link #SAVE}. */
     public static final String PRIORITY = "replica-priority";
 
+    /** Among the settings of a node: the names from ACL USERS, with spaces between them. Absent if the node did not tell them. */
+    public static final String USERS = "acl-users";
+
     static final String SAVE = "save";
 
     /** Whether clients of a cluster are sent to addresses or to host names. */

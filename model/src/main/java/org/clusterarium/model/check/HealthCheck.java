@@ -4,12 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
-/** All checks of a deployment of any kind: a cluster, a master with replicas, or masters that Sentinels watch. */
+/**
+ * Runs all checks of a cluster, of a master with replicas, or of masters that Sentinels watch. They find what {@code redis-cli --cluster check} finds
+ * ({@code redis-cli.c}, clusterManagerCheckCluster), and where a deployment is ill or would not survive the loss of one host.
+ *
+ * <p>A new check is a record in {@link Finding}, and code in the class of its subject: slots, membership, writes, placement, replication, configuration or
+ * Sentinels. {@code docs/architecture.md} lists where its sentences go.
+ */
 public final class HealthCheck {
     private HealthCheck() {}
 
@@ -21,9 +31,10 @@ public final class HealthCheck {
      */
     public static List<Finding> check(Optional<ClusterObservation> servers, SentinelReports sentinels) {
         List<Finding> findings = new ArrayList<>();
-        servers.ifPresent(observation -> findings.addAll(ClusterCheck.check(observation)));
+        servers.ifPresent(observation -> findings.addAll(check(observation)));
         if (sentinels.isEmpty()) {
             servers.ifPresent(observation -> findings.addAll(unwatched(observation)));
+            return findings;
         }
         List<Finding> ofSentinels = SentinelCheck.check(sentinels, servers);
         if (ofSentinels.stream().anyMatch(SentinelFinding.MasterDown.class::isInstance)) {
@@ -36,6 +47,64 @@ public final class HealthCheck {
                 : findings.stream()
                         .filter(finding -> !isExplained(finding, findings))
                         .toList();
+    }
+
+    /** The list of all checks of servers. */
+    public static List<Finding> check(ClusterObservation observation) {
+        ClusterTopology merged = MergedView.of(observation.views());
+        List<Finding> findings = new ArrayList<>();
+        findings.addAll(SlotCheck.check(observation.views(), merged));
+        if (merged.has(Capability.BUS)) {
+            findings.addAll(checkState(observation, merged));
+            findings.addAll(MembershipCheck.check(observation.views(), merged));
+            findings.addAll(MembershipCheck.addresses(observation, merged));
+        }
+        if (merged.has(Capability.EPOCHS)) {
+            findings.addAll(SlotCheck.epochs(observation, merged));
+        }
+        findings.addAll(WriteCheck.check(observation, merged));
+        findings.addAll(PlacementCheck.check(merged, observation));
+        List<NodeId> masters = merged.masters().stream().map(ClusterNode::id).toList();
+        if (!merged.has(Capability.SHARDS) && masters.size() > 1) {
+            List<NodeId> split = ReplicationCheck.split(masters, observation.facts());
+            findings.add(split.isEmpty() ? new Finding.SeveralMasters(masters) : new Finding.SplitMasters(split));
+        }
+        findings.addAll(ReplicationCheck.check(observation, merged));
+        findings.addAll(ReplicationCheck.successors(observation, merged));
+        if (merged.has(Capability.BUS)) {
+            findings.addAll(ReplicationCheck.outsiders(observation.facts(), merged));
+        }
+        findings.addAll(ConfigurationCheck.check(observation.configuration(), merged.has(Capability.BUS)));
+        ConfigurationCheck.checkVersions(observation.facts()).ifPresent(findings::add);
+        return merged.has(Capability.SLOTS) ? withSilentMasters(findings, observation, merged) : List.copyOf(findings);
+    }
+
+    private static List<Finding> withSilentMasters(
+            List<Finding> findings, ClusterObservation observation, ClusterTopology merged) {
+        List<Finding> silent = MembershipCheck.silentMasters(observation, merged);
+        Set<NodeId> masters = silent.stream()
+                .map(finding -> ((ReplicaFinding.MasterSilent) finding).master())
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        silent.stream(),
+                        findings.stream().filter(finding -> !MembershipCheck.isExplained(finding, masters)))
+                .toList();
+    }
+
+    private static List<Finding> checkState(ClusterObservation observation, ClusterTopology merged) {
+        // a master without slots refuses no client: one that has just joined says fail for some seconds
+        Set<NodeId> idle = merged.assignedSlots().isEmpty()
+                ? Set.of()
+                : merged.masters().stream()
+                        .filter(master -> master.slots().isEmpty())
+                        .map(ClusterNode::id)
+                        .collect(Collectors.toSet());
+        List<NodeId> down = observation.facts().entrySet().stream()
+                .filter(node -> node.getValue().isDown())
+                .map(Map.Entry::getKey)
+                .filter(node -> !idle.contains(node))
+                .toList();
+        return down.isEmpty() ? List.of() : List.of(new Finding.ClusterDown(down));
     }
 
     /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. */
@@ -61,9 +130,7 @@ public final class HealthCheck {
         return merged.masters().stream()
                 .map(ClusterNode::id)
                 .filter(master -> servers.facts().containsKey(master)
-                        && !servers.configuration()
-                                .getOrDefault(master, Map.of())
-                                .isEmpty()
+                        && !servers.settingsOf(master).isEmpty()
                         && !merged.replicasOf(master).isEmpty())
                 .<Finding>map(ReplicaFinding.NoAutomaticFailover::new)
                 .toList();

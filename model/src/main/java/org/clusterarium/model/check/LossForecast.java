@@ -55,10 +55,8 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
     public static LossForecast of(ClusterTopology topology, Map<NodeId, NodeFacts> facts, Collection<NodeId> dying) {
         Set<NodeId> lost = new TreeSet<>(dying);
         topology.nodes().stream().filter(node -> !node.isUsable()).forEach(node -> lost.add(node.id()));
-        List<ClusterNode> owners = topology.masters().stream()
-                .filter(master -> !master.slots().isEmpty())
-                .sorted(ClusterNode.BY_LOWEST_SLOT)
-                .toList();
+        List<ClusterNode> owners =
+                topology.owners().stream().sorted(ClusterNode.BY_LOWEST_SLOT).toList();
         Voters votes = Voters.of(topology, owner -> !lost.contains(owner.id()));
         List<Fate> fates = new ArrayList<>();
         for (ClusterNode owner : owners) {

@@ -7,15 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** Which nodes know each other, are dead, or cannot reach each other. */
 public final class MembershipCheck {
+    private static final long MILLIS_PER_SECOND = 1_000;
+
     private final List<NodeView> views;
     private final ClusterTopology merged;
     private final Set<NodeId> observers = new TreeSet<>();
@@ -73,9 +77,7 @@ public final class MembershipCheck {
     }
 
     private void checkMajority() {
-        List<ClusterNode> voters = merged.masters().stream()
-                .filter(master -> !master.slots().isEmpty())
-                .toList();
+        List<ClusterNode> voters = merged.owners();
         List<NodeId> lost = voters.stream()
                 .filter(master -> !master.isUsable())
                 .map(ClusterNode::id)
@@ -186,5 +188,118 @@ public final class MembershipCheck {
                 findings.add(new Finding.NoRedirects(node.id(), ignorant));
             }
         }
+    }
+
+    /** Nodes of a cluster that send clients to one address. The bus has ports of its own, so that the nodes notice nothing. */
+    static List<Finding> addresses(ClusterObservation observation, ClusterTopology merged) {
+        Map<String, List<NodeId>> nodes = new TreeMap<>();
+        for (ClusterNode node : merged.nodes()) {
+            // a failed one may have had the address before
+            boolean isLost = node.has(NodeFlag.HANDSHAKE) || node.has(NodeFlag.NOADDR) || node.has(NodeFlag.FAIL);
+            String address = told(node, observation);
+            if (!isLost && !address.isEmpty()) {
+                nodes.computeIfAbsent(address, first -> new ArrayList<>()).add(node.id());
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        List<NodeId> nameless = merged.nodes().stream()
+                .filter(node -> node.isUsable() && node.hostname().isEmpty() && tellsNames(observation))
+                .map(ClusterNode::id)
+                .toList();
+        if (!nameless.isEmpty()) {
+            findings.add(new ReplicaFinding.HostnamesMissing(nameless));
+        }
+        nodes.forEach((address, sharing) -> {
+            if (sharing.size() > 1) {
+                findings.add(new Finding.AddressShared(address, sharing));
+            }
+        });
+        return findings;
+    }
+
+    private static boolean tellsNames(ClusterObservation observation) {
+        return observation.configuration().values().stream()
+                .anyMatch(settings -> "hostname".equals(settings.get(ConfigurationCheck.ENDPOINT)));
+    }
+
+    /** What clients are told: its host name, if the nodes are set so. Empty if it has no address. */
+    private static String told(ClusterNode node, ClusterObservation observation) {
+        String host = tellsNames(observation) && !node.hostname().isEmpty()
+                ? node.hostname()
+                : node.address().host();
+        int port = node.address().port();
+        return host.isEmpty() || port == 0 ? "" : new NodeAddress(host, port, 0).hostAndPort();
+    }
+
+    /**
+     * Masters of a cluster that have just died: the others call one failed only after the node timeout, but its slots are refused from the first moment on.
+     * It is taken for dead if it does not answer here, and another node has lost it too: its replicas, or without replicas any node.
+     */
+    static List<Finding> silentMasters(ClusterObservation observation, ClusterTopology merged) {
+        Set<NodeId> answering =
+                observation.views().stream().map(NodeView::observer).collect(Collectors.toSet());
+        List<Finding> findings = new ArrayList<>();
+        boolean canElect = Voters.of(merged, master -> answering.contains(master.id()) || master.isUsable())
+                .hasMajority();
+        for (ClusterNode master : merged.masters()) {
+            boolean isAgreed = master.has(NodeFlag.FAIL) || master.has(NodeFlag.NOADDR);
+            if (answering.contains(master.id()) || master.slots().isEmpty() || isAgreed) {
+                continue;
+            }
+            List<NodeId> replicas = merged.replicasOf(master.id()).stream()
+                    .filter(replica -> answering.contains(replica.id()) && !replica.has(NodeFlag.NOFAILOVER))
+                    .map(ClusterNode::id)
+                    .toList();
+            boolean isLost = replicas.isEmpty()
+                    ? isDisconnected(master.id(), observation)
+                    : replicas.stream()
+                            .noneMatch(replica -> observation.factsOf(replica).masterLinkUp());
+            if (isLost || master.has(NodeFlag.PFAIL)) {
+                findings.add(new ReplicaFinding.MasterSilent(
+                        master.id(),
+                        canElect ? replicas : List.of(),
+                        silence(replicas, observation),
+                        canElect ? usualSeconds(replicas, observation) : 0));
+            }
+        }
+        return findings;
+    }
+
+    /** One node is enough: each connects again ten times per second, and calls the link connected while it tries. */
+    private static boolean isDisconnected(NodeId master, ClusterObservation observation) {
+        return observation.views().stream()
+                .flatMap(view -> view.topology().nodes().stream())
+                .anyMatch(node -> node.id().equals(master) && !node.linkConnected());
+    }
+
+    private static long silence(List<NodeId> replicas, ClusterObservation observation) {
+        return replicas.stream()
+                .mapToLong(replica -> observation.factsOf(replica).copies().linkDownSeconds())
+                .max()
+                .orElse(0);
+    }
+
+    /** Seen on redis 7.0 and Valkey 9.1 with node timeouts of 1, 5 and 15 s: 1.4 to 2.4, 7.3 to 8.6 and 19.6 to 22.9 s. */
+    private static long usualSeconds(List<NodeId> replicas, ClusterObservation observation) {
+        return replicas.stream()
+                .map(replica -> observation.settingsOf(replica))
+                .mapToLong(settings -> WriteCheck.number(settings, "cluster-node-timeout"))
+                .filter(timeout -> timeout > 0)
+                .map(timeout -> (timeout * 3 / 2 + MILLIS_PER_SECOND + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND)
+                .max()
+                .orElse(0);
+    }
+
+    /** Whether a finding only repeats what is told of masters that have just died. */
+    static boolean isExplained(Finding finding, Set<NodeId> silent) {
+        return switch (finding) {
+            case Finding.NotAsked f -> silent.contains(f.node());
+            case Finding.NodeSuspected f -> silent.contains(f.node());
+            case Finding.ReplicaLinkDown f -> silent.contains(f.master());
+            case Finding.ReplicaCopies f -> silent.contains(f.master());
+            case Finding.MasterWithoutReplica f -> silent.contains(f.master());
+            case Finding.LinkDown f -> silent.containsAll(f.to());
+            default -> false;
+        };
     }
 }

@@ -42,19 +42,14 @@ public final class Progress {
 
     private static Finding judge(
             Finding finding, NodeId replica, NodeId master, ClusterObservation earlier, ClusterObservation now) {
-        CopyFigures before = copies(master, earlier);
-        CopyFigures after = copies(master, now);
-        boolean copied =
-                earlier.facts().getOrDefault(replica, NodeFacts.UNKNOWN).copying();
+        CopyFigures before = earlier.factsOf(master).copies();
+        CopyFigures after = now.factsOf(master).copies();
+        boolean copied = earlier.factsOf(replica).copying();
         // the first copy of a new replica may just have begun
         int usual = copied ? 0 : 1;
         return before.started() > 0 && after.started() - before.started() > usual
                 ? ReplicaFinding.CopyRepeats.of(replica, master, now)
                 : finding;
-    }
-
-    private static CopyFigures copies(NodeId master, ClusterObservation observation) {
-        return observation.facts().getOrDefault(master, NodeFacts.UNKNOWN).copies();
     }
 
     private static Optional<Finding> before(Finding finding, List<Finding> earlier) {

@@ -1,7 +1,6 @@
 package org.clusterarium.model.check;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
@@ -42,9 +41,8 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
             implements ReplicaFinding {
         /** By what is known of the master. */
         static CopyRepeats of(NodeId replica, NodeId master, ClusterObservation observation) {
-            CopyFigures served =
-                    observation.facts().getOrDefault(master, NodeFacts.UNKNOWN).copies();
-            long bytes = ReplicaBuffer.of(observation.configuration().getOrDefault(master, Map.of()))
+            CopyFigures served = observation.factsOf(master).copies();
+            long bytes = ReplicaBuffer.of(observation.settingsOf(master))
                     .filter(buffer -> served.overflows() > 0 || buffer.isSmall())
                     .map(ReplicaBuffer::bytes)
                     .orElse(0L);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Replicas that are cut off, behind, or lack writes. */
+/** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
 final class ReplicationCheck {
     /** Of each replica: one when it joins, and one after an interruption. */
     private static final int USUAL_COPIES = 2;
@@ -67,17 +68,13 @@ final class ReplicationCheck {
 
     /** A master that has begun more copies than its replicas need, and has little room for what clients write meanwhile, will most likely begin again. */
     private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
-        NodeFacts masters = observation.facts().getOrDefault(master, NodeFacts.UNKNOWN);
+        NodeFacts masters = observation.factsOf(master);
         ReplicaFinding.CopyRepeats repeats = ReplicaFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
         if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * USUAL_COPIES) {
             return repeats;
         }
-        long received = observation
-                .facts()
-                .getOrDefault(replica, NodeFacts.UNKNOWN)
-                .copies()
-                .receivedBytes();
+        long received = observation.factsOf(replica).copies().receivedBytes();
         return isCopying
                 ? new Finding.ReplicaCopies(replica, master, repeats.copies(), received)
                 : new Finding.ReplicaLinkDown(replica, master);
@@ -146,5 +143,41 @@ final class ReplicationCheck {
                 && ReportedVersion.named(own.version())
                         .filter(KnownDefect.OWN_FILE_COUNTED::affects)
                         .isPresent();
+    }
+
+    /** Replicas that could take over, but would then refuse clients. Servers replicate neither their settings nor their users. */
+    static List<Finding> successors(ClusterObservation observation, ClusterTopology merged) {
+        List<Finding> findings = new ArrayList<>();
+        for (ClusterNode master : merged.masters()) {
+            Map<String, String> masters = observation.settingsOf(master.id());
+            List<ClusterNode> replicas = merged.replicasOf(master.id());
+            for (ClusterNode replica : replicas) {
+                Map<String, String> own = observation.settingsOf(replica.id());
+                int wanted = WriteCheck.wantedReplicas(own);
+                // if the master asks for as many, the finding is about the master
+                if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
+                    findings.add(new ReplicaFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
+                }
+                List<String> missing = missingUsers(masters, own);
+                if (!missing.isEmpty()) {
+                    findings.add(new ReplicaFinding.ReplicaLacksUsers(
+                            replica.id(), master.id(), String.join(", ", missing)));
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static List<String> missingUsers(Map<String, String> master, Map<String, String> replica) {
+        return users(replica)
+                .flatMap(known -> users(master)
+                        .map(needed -> needed.stream()
+                                .filter(user -> !known.contains(user))
+                                .toList()))
+                .orElse(List.of());
+    }
+
+    private static Optional<List<String>> users(Map<String, String> settings) {
+        return Optional.ofNullable(settings.get(ConfigurationCheck.USERS)).map(names -> List.of(names.split(" ")));
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -31,7 +30,8 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
             SlotSet own = view.getValue()
                     .node(view.getKey())
                     .filter(node -> node.isMaster() && (status == null || status.reachable()))
-                    .map(RivalOwners::settled)
+                    // while a slot moves, both ends claim it for a moment
+                    .map(node -> node.slots().minus(node.markedSlots()))
                     .orElse(SlotSet.EMPTY);
             disputed = disputed.plus(claimed.and(own));
             claimed = claimed.plus(own);
@@ -64,13 +64,6 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                 .skip(byEpoch.indexOf(node) + 1L)
                 .anyMatch(newer ->
                         !slots.getOrDefault(newer, SlotSet.EMPTY).and(own).isEmpty());
-    }
-
-    /** While a slot moves, both ends claim it for a moment. */
-    private static SlotSet settled(ClusterNode node) {
-        return node.slots()
-                .minus(SlotSet.ofSlots(
-                        node.openSlots().stream().map(OpenSlot::slot).toList()));
     }
 
     /** All slots with several owners. */

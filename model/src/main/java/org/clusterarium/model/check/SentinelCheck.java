@@ -199,8 +199,7 @@ public final class SentinelCheck {
         return seen.facts().entrySet().stream()
                 .filter(server -> server.getValue().masterLinkUp())
                 .anyMatch(server -> server.getKey().equals(AddressId.of(address))
-                        || ConfigurationCheck.announces(
-                                seen.configuration().getOrDefault(server.getKey(), Map.of()), address));
+                        || ConfigurationCheck.announces(seen.settingsOf(server.getKey()), address));
     }
 
     private boolean keepsNothing(InstanceReport server) {

@@ -124,8 +124,7 @@ final class SituationReader {
                         && step.epoch() == last.epoch())
                 .flatMap(step -> step.subject().stream())
                 .collect(Collectors.toSet());
-        List<NodeId> awaited = topology.masters().stream()
-                .filter(voter -> !voter.slots().isEmpty())
+        List<NodeId> awaited = topology.owners().stream()
                 .map(ClusterNode::id)
                 .filter(voter -> !voted.contains(voter) && !forecast.lost().contains(voter))
                 .toList();

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Coverage, owners and open slots. */
-final class SlotCheck {
+/** Coverage, owners and open slots, and the epochs that decide between owners. */
+public final class SlotCheck {
     private final List<NodeView> views;
     private final ClusterTopology merged;
     private final List<Finding> findings = new ArrayList<>();
@@ -25,7 +26,11 @@ final class SlotCheck {
         this.merged = merged;
     }
 
-    static List<Finding> check(List<NodeView> views, ClusterTopology merged) {
+    /** All that the views alone tell of slots. Nothing where servers have none. */
+    public static List<Finding> check(List<NodeView> views, ClusterTopology merged) {
+        if (!merged.has(Capability.SLOTS)) {
+            return List.of();
+        }
         SlotCheck check = new SlotCheck(views, merged);
         check.checkCoverage();
         check.checkClaims();
@@ -148,5 +153,34 @@ final class SlotCheck {
                     .map(Map.Entry::getKey)
                     .toList();
         }
+    }
+
+    /** Epochs that collide or lag. */
+    static List<Finding> epochs(ClusterObservation observation, ClusterTopology merged) {
+        List<Finding> findings = new ArrayList<>();
+        Map<Long, List<NodeId>> byEpoch = new TreeMap<>();
+        for (ClusterNode master : merged.masters()) {
+            // epoch 0 is that of a master which never took part in anything
+            if (master.configEpoch() > 0 && !master.has(NodeFlag.FAIL) && !master.has(NodeFlag.HANDSHAKE)) {
+                byEpoch.computeIfAbsent(master.configEpoch(), epoch -> new ArrayList<>())
+                        .add(master.id());
+            }
+        }
+        byEpoch.forEach((epoch, masters) -> {
+            if (masters.size() > 1) {
+                findings.add(new Finding.EpochCollision(epoch, masters));
+            }
+        });
+        Map<NodeId, Long> epochs = observation.currentEpochs();
+        long highest = epochs.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        long lowest = epochs.values().stream().mapToLong(Long::longValue).min().orElse(0);
+        if (lowest < highest) {
+            List<NodeId> behind = epochs.entrySet().stream()
+                    .filter(entry -> entry.getValue() < highest)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            findings.add(new Finding.EpochsDiffer(lowest, highest, behind));
+        }
+        return findings;
     }
 }

@@ -103,7 +103,7 @@ public final class WriteCheck {
     private void checkDisk(NodeId node, NodeFacts facts, boolean isMaster) {
         if (facts.obstacles().contains(WriteObstacle.APPEND_ONLY_FILE)
                 || facts.obstacles().contains(WriteObstacle.SNAPSHOT)) {
-            Set<WriteObstacle> refusals = refusals(facts, settings(node));
+            Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(node));
             boolean refuses =
                     refusals.contains(WriteObstacle.APPEND_ONLY_FILE) || refusals.contains(WriteObstacle.SNAPSHOT);
             findings.add(new Finding.DiskRefused(node, isMaster && refuses));
@@ -111,10 +111,10 @@ public final class WriteCheck {
     }
 
     private void checkMaster(NodeId master, NodeFacts facts) {
-        Set<WriteObstacle> refusals = refusals(facts, settings(master));
+        Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(master));
         if (refusals.contains(WriteObstacle.REPLICAS)) {
             findings.add(new Finding.TooFewReplicas(master));
-        } else if (facts.goodReplicas() > 0 && facts.goodReplicas() == wantedReplicas(settings(master))) {
+        } else if (facts.goodReplicas() > 0 && facts.goodReplicas() == wantedReplicas(observation.settingsOf(master))) {
             findings.add(new ReplicaFinding.NoSpareReplica(master, facts.goodReplicas()));
         }
         if (refusals.contains(WriteObstacle.PAUSED)) {
@@ -122,7 +122,7 @@ public final class WriteCheck {
         }
         if (refusals.contains(WriteObstacle.MEMORY)) {
             findings.add(new Finding.MemoryFull(master, facts.usedMemoryBytes()));
-        } else if ("noeviction".equals(settings(master).get("maxmemory-policy"))
+        } else if ("noeviction".equals(observation.settingsOf(master).get("maxmemory-policy"))
                 && facts.maxMemoryBytes() > 0
                 && facts.usedMemoryBytes() >= facts.maxMemoryBytes() * ALMOST_FULL) {
             findings.add(new Finding.MemoryAlmostFull(master, facts.usedMemoryBytes(), facts.maxMemoryBytes()));
@@ -150,10 +150,6 @@ public final class WriteCheck {
     /** How many replicas must be up to date for a master with these settings to take writes; 0 if it takes them without any. */
     public static int wantedReplicas(Map<String, String> settings) {
         return "0".equals(settings.get("min-replicas-max-lag")) ? 0 : (int) number(settings, WANTED_REPLICAS);
-    }
-
-    private Map<String, String> settings(NodeId node) {
-        return observation.configuration().getOrDefault(node, Map.of());
     }
 
     /** 0 for what is absent or no number. */

@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A plan about to be carried out: cut into numbered steps, with the cluster as it was and the way back prepared before the first step.
+ * A plan about to be carried out: cut into numbered steps, with the cluster as it was.
  *
  * @param id chosen by the caller; names its journal
  * @param before the cluster when the operation was prepared
@@ -43,11 +42,6 @@ public record Operation(String id, Plan plan, ClusterTopology before, int slotsP
             }
         }
         return new Operation(id, plan, before, slotsPerStep, steps);
-    }
-
-    /** The way back from here, and what it cannot bring back. */
-    public UndoPlanner.Undo undo() {
-        return UndoPlanner.undo(plan, before);
     }
 
     private static List<PlanStep> parts(PlanStep step, int slotsPerStep) {

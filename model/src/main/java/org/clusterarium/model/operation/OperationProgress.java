@@ -33,7 +33,7 @@ public record OperationProgress(
         OperationPace pace,
         boolean waitsForPerson,
         Optional<Reason> awaited,
-        String problem) {
+        Optional<Reason> problem) {
     public OperationProgress {
         slotsByStep = Map.copyOf(slotsByStep);
     }
@@ -60,7 +60,7 @@ public record OperationProgress(
                 pace,
                 waitsForPerson,
                 Optional.empty(),
-                "");
+                Optional.empty());
     }
 
     /** Whether the moved keys are an estimate. */

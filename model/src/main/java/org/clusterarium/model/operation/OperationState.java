@@ -31,38 +31,16 @@ public final class OperationState {
     private final List<StepStatus> statuses;
     private final Map<Integer, Reason> reasons;
     private final Request wish;
-    private final Memory memory;
 
-    /**
-     * What steps and the user have told besides the statuses.
-     *
-     * @param metForeignKeys as {@link OperationState#metForeignKeys()}
-     * @param copies as {@link OperationState#copies()}
-     */
-    private record Memory(
-            boolean metForeignKeys, boolean copies, OperationPace pace, List<OperationEvent.Noted> notes) {
-        static final Memory NONE = new Memory(false, false, OperationPace.FULL, List.of());
-
-        Memory with(OperationEvent event) {
-            return switch (event) {
-                case OperationEvent.Copying copying -> new Memory(metForeignKeys, true, pace, notes);
-                case OperationEvent.Paced paced ->
-                    new Memory(metForeignKeys, copies, new OperationPace(paced.keysPerSecond()), notes);
-                case OperationEvent.Noted noted ->
-                    new Memory(
-                            metForeignKeys,
-                            copies,
-                            pace,
-                            Stream.concat(notes.stream(), Stream.of(noted)).toList());
-                case OperationEvent.Failed failed
-                when Remedy.of(failed.reason()) == Remedy.REPLACE_OR_REMOVE -> new Memory(true, copies, pace, notes);
-                default -> this;
-            };
-        }
-    }
+    /** The events so far, without the many by which steps begin and end. */
+    private final List<OperationEvent> memory;
 
     private OperationState(
-            Operation operation, List<StepStatus> statuses, Map<Integer, Reason> reasons, Request wish, Memory memory) {
+            Operation operation,
+            List<StepStatus> statuses,
+            Map<Integer, Reason> reasons,
+            Request wish,
+            List<OperationEvent> memory) {
         this.operation = operation;
         this.statuses = statuses;
         this.reasons = reasons;
@@ -72,7 +50,7 @@ public final class OperationState {
 
     public static OperationState of(Operation operation) {
         List<StepStatus> pending = Collections.nCopies(operation.steps().size(), StepStatus.PENDING);
-        return new OperationState(operation, pending, Map.of(), Request.RUN, Memory.NONE);
+        return new OperationState(operation, pending, Map.of(), Request.RUN, List.of());
     }
 
     public Operation operation() {
@@ -93,12 +71,13 @@ public final class OperationState {
      * replaced only by a person who says so.
      */
     public boolean metForeignKeys() {
-        return memory.metForeignKeys();
+        return remembered(OperationEvent.Failed.class)
+                .anyMatch(failed -> Remedy.of(failed.reason()) == Remedy.REPLACE_OR_REMOVE);
     }
 
     /** Whether keys were copied before their slot was marked, see {@link OperationEvent.Copying}. */
     public boolean copies() {
-        return memory.copies();
+        return memory.contains(new OperationEvent.Copying());
     }
 
     /** Whether all is as it was: what was tried only reads, or was refused. Then there is nothing to go on with, or to take back. */
@@ -121,12 +100,18 @@ public final class OperationState {
 
     /** What was noted of servers that were handed over, in order. */
     public List<OperationEvent.Noted> notes() {
-        return memory.notes();
+        return remembered(OperationEvent.Noted.class).toList();
     }
 
     /** As it was chosen last. */
     public OperationPace pace() {
-        return memory.pace();
+        return remembered(OperationEvent.Paced.class)
+                .map(paced -> new OperationPace(paced.keysPerSecond()))
+                .reduce(OperationPace.FULL, (earlier, later) -> later);
+    }
+
+    private <T> Stream<T> remembered(Class<T> kind) {
+        return memory.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     /** Steps with the status, in order. */
@@ -214,7 +199,10 @@ public final class OperationState {
 
     /** @throws IllegalStateException if the event cannot follow, or names no step */
     public OperationState after(OperationEvent event) {
-        Memory then = memory.with(event);
+        boolean isStatus = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Done;
+        List<OperationEvent> then = isStatus
+                ? memory
+                : Stream.concat(memory.stream(), Stream.of(event)).toList();
         return switch (event) {
             case OperationEvent.Begun begun -> {
                 require(wish == Request.RUN, "step " + begun.step() + " cannot begin now");
@@ -248,7 +236,7 @@ public final class OperationState {
         };
     }
 
-    private OperationState step(int number, StepStatus status, boolean mustBeBegun, Memory then) {
+    private OperationState step(int number, StepStatus status, boolean mustBeBegun, List<OperationEvent> then) {
         boolean isBegun = status(checked(number)) == StepStatus.BEGUN;
         require(isBegun == mustBeBegun, "step " + number + (isBegun ? " has begun already" : " has not begun"));
         List<StepStatus> changed = new ArrayList<>(statuses);

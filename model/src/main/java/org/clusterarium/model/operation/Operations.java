@@ -93,7 +93,7 @@ public interface Operations {
     /** Goes on after a pause or a failure. */
     void resume();
 
-    /** Asks for the end at the next safe point; what was moved stays moved, and {@link Operation#undo()} knows the way back. */
+    /** Asks for the end at the next safe point; what was moved stays moved, and {@link RecoveryAdvisor} knows the way back. */
     void cancel();
 
     /** Changes how hard the servers are driven, from the next command on. */

@@ -188,7 +188,7 @@ public final class RecoveryAdvisor {
         SlotSet arrived = progress.moved().plus(progress.open());
         movedOn = movedOn.plus(arrived);
         SlotSet returning =
-                takesNoKeys(step) ? progress.open().and(source.slots()).and(SlotProgress.marks(source)) : SlotSet.EMPTY;
+                takesNoKeys(step) ? progress.open().and(source.slots()).and(source.markedSlots()) : SlotSet.EMPTY;
         SlotSet arriving = progress.open().minus(returning);
         noteArrived(arrived.minus(returning), move.target(), from, to);
         if (!returning.isEmpty()) {
@@ -240,7 +240,7 @@ public final class RecoveryAdvisor {
         movedOn = movedOn.plus(arrived);
         noteArrived(arrived, move.target(), move.source(), target.id());
         SlotSet taken = missing.and(ownedByOthers(move.source(), target.id()));
-        SlotSet inDoubt = missing.minus(taken).and(SlotProgress.marks(target));
+        SlotSet inDoubt = missing.minus(taken).and(target.markedSlots());
         if (!inDoubt.isEmpty()) {
             left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.source(), inDoubt));
         }
@@ -256,9 +256,9 @@ public final class RecoveryAdvisor {
     private void adviseWithoutTarget(
             OperationStep step, SlotMove move, SlotSet slots, Optional<ClusterNode> livingSource) {
         StepStatus status = state.status(step.number());
-        boolean isAlive = now.node(move.target()).filter(ClusterNode::isUsable).isPresent();
+        boolean isAlive = now.isUsable(move.target());
         SlotSet untouched = isAlive && livingSource.isPresent()
-                ? livingSource.get().slots().minus(SlotProgress.marks(livingSource.get()))
+                ? livingSource.get().slots().minus(livingSource.get().markedSlots())
                 : status == StepStatus.PENDING ? slots : SlotSet.EMPTY;
         SlotSet inDoubt = slots.minus(untouched).minus(ownedByOthers(move.source(), move.target()));
         if (status == StepStatus.DONE) {
@@ -371,11 +371,11 @@ public final class RecoveryAdvisor {
             case PlanStep.Meet(var node, var other) ->
                 views.values().stream()
                         .allMatch(view -> Membership.isListed(view, node) && Membership.isListed(view, other));
-            case PlanStep.Replicate(var node, var master) -> follows(node, master);
+            case PlanStep.Replicate(var node, var master) -> now.follows(node, master);
             case PlanStep.Failover(var replica, var master, var mode) ->
                 now.node(replica).filter(ClusterNode::isMaster).isPresent()
                         && (now.has(Capability.BUS) || now.replicasOf(master).isEmpty());
-            case PlanStep.Detach(var node, var master) -> !follows(node, master);
+            case PlanStep.Detach(var node, var master) -> !now.follows(node, master);
             case PlanStep.Forget(var node, var by) -> isForgotten(node);
             case PlanStep.Reset(var node, var hard) ->
                 !hard
@@ -390,13 +390,6 @@ public final class RecoveryAdvisor {
     private boolean isForgotten(NodeId node) {
         return views.entrySet().stream()
                 .noneMatch(view -> !view.getKey().equals(node) && Membership.isListed(view.getValue(), node));
-    }
-
-    private boolean follows(NodeId replica, NodeId master) {
-        return now.node(replica)
-                .flatMap(ClusterNode::masterId)
-                .filter(master::equals)
-                .isPresent();
     }
 
     private void block(OperationStep step, PlanObstacle why, Object fact) {

@@ -79,7 +79,7 @@ public record RestartCheck(List<Noted> notes, String version) {
             if (keepsData(now.node()) && (startedEmpty || wasSeenEmpty(now))) {
                 differences.add(Reason.of(PlanObstacle.STARTED_EMPTY, now.node(), earlier.keys()));
             }
-            String changed = changed(earlier, now);
+            List<Reason> changed = changed(earlier, now);
             if (!changed.isEmpty()) {
                 differences.add(Reason.of(PlanObstacle.OTHER_SETTINGS, now.node(), changed));
             }
@@ -142,7 +142,7 @@ public record RestartCheck(List<Noted> notes, String version) {
     }
 
     /** Settings that are neither as before nor as on the servers that came back already. */
-    private String changed(Noted before, Noted now) {
+    private List<Reason> changed(Noted before, Noted now) {
         Map<String, String> expected = settings(before);
         for (Noted note : notes) {
             if (note.returned()) {
@@ -158,9 +158,12 @@ public record RestartCheck(List<Noted> notes, String version) {
         return settings(now).entrySet().stream()
                 .filter(setting -> expected.containsKey(setting.getKey())
                         && !setting.getValue().equals(expected.get(setting.getKey())))
-                .map(setting -> setting.getKey() + " is " + quoted(setting.getValue()) + ", expected "
-                        + quoted(expected.getOrDefault(setting.getKey(), "")))
-                .collect(Collectors.joining(SEPARATOR));
+                .map(setting -> Reason.of(
+                        PlanObstacle.SETTING_DIFFERS,
+                        setting.getKey(),
+                        quoted(setting.getValue()),
+                        quoted(expected.getOrDefault(setting.getKey(), ""))))
+                .toList();
     }
 
     private static String quoted(String value) {

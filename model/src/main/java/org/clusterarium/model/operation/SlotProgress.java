@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.SlotSet;
 record SlotProgress(SlotSet fresh, SlotSet open, SlotSet moved, SlotSet elsewhere) {
     /** @param now each node as it describes itself */
     static SlotProgress of(SlotMove move, ClusterNode source, ClusterNode target, ClusterTopology now) {
-        SlotSet marked = marks(source).plus(marks(target));
+        SlotSet marked = source.markedSlots().plus(target.markedSlots());
         SlotSet ofSource =
                 move.slots().and(source.slots()).minus(target.slots()).minus(marked);
         SlotSet ofTarget =
@@ -40,12 +40,6 @@ record SlotProgress(SlotSet fresh, SlotSet open, SlotSet moved, SlotSet elsewher
         });
         return new SlotProgress(
                 SlotSet.ofBits(fresh), SlotSet.ofBits(open), SlotSet.ofBits(moved), SlotSet.ofBits(elsewhere));
-    }
-
-    /** Slots that the node holds for open. */
-    static SlotSet marks(ClusterNode node) {
-        return SlotSet.ofSlots(
-                node.openSlots().stream().map(slot -> slot.slot()).toList());
     }
 
     private static Optional<NodeId> other(int slot, ClusterNode source, ClusterNode target, ClusterTopology now) {

@@ -51,9 +51,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.Failover failover -> failOver(failover);
                 case PlanStep.Forget forget -> forget(forget);
                 case PlanStep.Reset(var node, var hard) -> reset(node);
-                case PlanStep.AwaitAgreement wait ->
-                    as(new PlanStep.AwaitAgreement((int)
-                            then.nodes().stream().filter(ClusterNode::isMember).count()));
+                case PlanStep.AwaitAgreement wait -> as(new PlanStep.AwaitAgreement(then.memberCount()));
                 case PlanStep.HandOver(var host, var nodes) -> as(new PlanStep.HandOver(host, asTheyCameBack(nodes)));
                 case PlanStep.AwaitReturn(var nodes) -> {
                     List<NodeId> known = asTheyCameBack(nodes);
@@ -89,7 +87,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
 
         /** A server that lost its {@code nodes.conf} has joined again with another id: it is still the one at this address. */
         private NodeId asItCameBack(NodeId node) {
-            boolean isThere = then.node(node).filter(ClusterNode::isUsable).isPresent();
+            boolean isThere = then.isUsable(node);
             return isThere
                     ? node
                     : plan.node(node)

@@ -103,8 +103,7 @@ record WayBack(List<PlanStep> steps, List<PlanStep> impossible) {
         }
 
         private void revive(NodeId node, NodeId other) {
-            int members =
-                    (int) then.nodes().stream().filter(ClusterNode::isMember).count();
+            int members = then.memberCount();
             revived.add(node);
             steps.add(new PlanStep.Reset(node, false));
             steps.add(new PlanStep.Meet(node, other));

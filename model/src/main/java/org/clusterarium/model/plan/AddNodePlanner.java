@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.Capability;
@@ -59,10 +60,8 @@ public final class AddNodePlanner {
     public static Plan asReplicaAgain(
             ClusterPicture picture, EmptyNode returning, Optional<NodeId> master, boolean all) {
         Plan join = asReplica(picture, returning, master);
-        List<NodeId> owners = picture.topology().masters().stream()
-                .filter(owner -> !owner.slots().isEmpty())
-                .map(ClusterNode::id)
-                .toList();
+        List<NodeId> owners =
+                picture.topology().owners().stream().map(ClusterNode::id).toList();
         List<PlanStep> steps = new ArrayList<>(List.of(new PlanStep.DropCopies(returning.id(), all, owners)));
         steps.addAll(join.steps());
         return new Plan(join.kind(), join.madeFor(), join.nodes(), steps);

@@ -2,13 +2,11 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.ReplicaBuffer;
 import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.topology.NodeId;
@@ -25,7 +23,7 @@ final class BufferRepair {
     private final List<Reason> left = new ArrayList<>();
 
     BufferRepair(ClusterObservation observation) {
-        ClusterCheck.check(observation).stream()
+        HealthCheck.check(observation).stream()
                 .filter(ReplicaFinding.CopyRepeats.class::isInstance)
                 .map(ReplicaFinding.CopyRepeats.class::cast)
                 .filter(finding -> finding.overflows() > 0 || finding.bufferBytes() > 0)
@@ -42,14 +40,10 @@ final class BufferRepair {
 
     /** The replica has the same trouble with its own replicas when it has taken over. */
     private void repair(ReplicaFinding.CopyRepeats finding, ClusterObservation observation) {
-        long data = observation
-                .facts()
-                .getOrDefault(finding.master(), NodeFacts.UNKNOWN)
-                .usedMemoryBytes();
+        long data = observation.factsOf(finding.master()).usedMemoryBytes();
         for (NodeId node : new TreeSet<>(List.of(finding.master(), finding.replica()))) {
-            Optional<PlanStep> step = ReplicaBuffer.of(
-                            observation.configuration().getOrDefault(node, Map.of()))
-                    .map(buffer -> raised(node, buffer, data));
+            Optional<PlanStep> step =
+                    ReplicaBuffer.of(observation.settingsOf(node)).map(buffer -> raised(node, buffer, data));
             if (step.isPresent() && !steps.contains(step.get())) {
                 steps.add(step.get());
             } else if (step.isEmpty() && node.equals(finding.master())) {

@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotLoad;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What planners plan from: one agreed topology (see {@link org.clusterarium.model.check.MergedView}) and what is known beside it.
@@ -116,6 +117,16 @@ public record ClusterPicture(
     void requireCluster() {
         if (!topology.has(Capability.SLOTS)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER);
+        }
+    }
+
+    /** @throws RefusedException unless this is a cluster in which every key would find a master */
+    void requireAllSlots() {
+        requireCluster();
+        requireNoOpenSlots();
+        SlotSet missing = SlotSet.ALL.minus(topology.coveredSlots());
+        if (!missing.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, missing);
         }
     }
 

@@ -2,6 +2,7 @@ package org.clusterarium.model.plan;
 
 import java.util.SortedMap;
 import org.clusterarium.model.deployment.SecretParameters;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeId;
 

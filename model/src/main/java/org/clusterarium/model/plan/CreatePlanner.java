@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;

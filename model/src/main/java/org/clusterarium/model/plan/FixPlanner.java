@@ -17,11 +17,11 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
@@ -113,7 +113,7 @@ public final class FixPlanner {
         boolean isAgreed =
                 !steps.isEmpty() && steps.steps().get(steps.steps().size() - 1) instanceof PlanStep.AwaitAgreement;
         if (!steps.isEmpty() && !isAgreed) {
-            plan.awaitAgreement(members(Projection.after(damage.merged, steps)));
+            plan.awaitAgreement(Projection.after(damage.merged, steps).memberCount());
         }
         return new FixPlan(plan.build(), left);
     }
@@ -137,7 +137,7 @@ public final class FixPlanner {
         heirs.forEach((master, replica) -> {
             FailoverMode mode = getsVotes(replica) ? FailoverMode.FORCE : FailoverMode.TAKEOVER;
             plan.add(new PlanStep.Failover(replica, master, mode));
-            plan.awaitAgreement(members(damage.merged));
+            plan.awaitAgreement(damage.merged.memberCount());
         });
     }
 
@@ -179,10 +179,6 @@ public final class FixPlanner {
                 });
             }
         }
-    }
-
-    private static int members(ClusterTopology topology) {
-        return (int) topology.nodes().stream().filter(ClusterNode::isMember).count();
     }
 
     private void diagnose(int slot) {

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.SlotSet;
 
 /** Brings the keys of a server outside the cluster into it, as {@code redis-cli --cluster import} does. */
 public final class ImportPlanner {
@@ -28,12 +28,7 @@ public final class ImportPlanner {
             SortedMap<Integer, Integer> databases,
             boolean copy,
             boolean replace) {
-        picture.requireCluster();
-        picture.requireNoOpenSlots();
-        SlotSet covered = picture.topology().coveredSlots();
-        if (!covered.equals(SlotSet.ALL)) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
-        }
+        picture.requireAllSlots();
         boolean isMember = picture.topology().nodes().stream()
                 .anyMatch(node -> node.address().hostAndPort().equals(source.hostAndPort()));
         if (isMember) {

@@ -9,11 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -60,7 +58,7 @@ final class MemberRepair {
         views.forEach((observer, view) -> view.node(observer)
                 .filter(self -> self.isReplica() && !self.openSlots().isEmpty())
                 .ifPresent(this::closeSlots));
-        for (PlanStep.Replicate repair : SubReplicas.repairs(merged)) {
+        for (PlanStep.Replicate repair : PlanStep.Replicate.ofSubReplicas(merged)) {
             if (views.containsKey(repair.node())) {
                 steps.add(repair);
                 steps.add(new PlanStep.AwaitReplica(repair.node(), repair.master()));
@@ -137,7 +135,7 @@ final class MemberRepair {
         boolean isGhost = node.has(NodeFlag.NOADDR);
         if (own != null && views.values().stream().anyMatch(view -> Membership.areRivals(own, view))) {
             left.add(Reason.of(PlanObstacle.IN_ANOTHER_CLUSTER, node.id()));
-        } else if (own != null && members(own) > 1) {
+        } else if (own != null && own.memberCount() > 1) {
             // gossip tells the others of a stranger, but never mends an address that was lost
             fame.unknownTo().stream().limit(1).forEach(observer -> introduce(observer, node.id()));
             fame.lostBy().forEach(observer -> introduce(observer, node.id()));
@@ -169,10 +167,6 @@ final class MemberRepair {
         }
     }
 
-    private static long members(ClusterTopology view) {
-        return view.nodes().stream().filter(ClusterNode::isMember).count();
-    }
-
     private boolean heldForDead(NodeId node, List<NodeId> knowing) {
         return knowing.stream()
                 .allMatch(observer -> Optional.ofNullable(views.get(observer))
@@ -201,13 +195,11 @@ final class MemberRepair {
             left.add(Reason.of(PlanObstacle.MASTER_SILENT, replica.id()));
             return;
         }
-        SlotSet open = open(replica);
-        SlotSet openAtMaster = merged.node(master.get()).map(MemberRepair::open).orElse(SlotSet.EMPTY);
+        SlotSet open = replica.markedSlots();
+        SlotSet openAtMaster =
+                merged.node(master.get()).map(ClusterNode::markedSlots).orElse(SlotSet.EMPTY);
         SlotSet onlyHere = open.minus(openAtMaster);
-        boolean hearsOfIt = request.observation()
-                .facts()
-                .getOrDefault(master.get(), NodeFacts.UNKNOWN)
-                .sharesOpenSlots();
+        boolean hearsOfIt = request.observation().factsOf(master.get()).sharesOpenSlots();
         if (hearsOfIt && !onlyHere.isEmpty()) {
             PlanStep close = new PlanStep.CloseSlots(master.get(), onlyHere);
             if (!steps.contains(close)) {
@@ -219,15 +211,11 @@ final class MemberRepair {
         // what is open at the master too came from there, and is closed with it
     }
 
-    private static SlotSet open(ClusterNode node) {
-        return SlotSet.ofSlots(node.openSlots().stream().map(OpenSlot::slot).toList());
-    }
-
     /** A replica refuses SETSLOT, and a master before Valkey 8 does not pass it on: what is left is to join anew and copy all data again. */
     private void startAfresh(NodeId replica, NodeId master) {
         steps.add(new PlanStep.Reset(replica, false));
         steps.add(new PlanStep.Meet(replica, master));
-        steps.add(new PlanStep.AwaitAgreement((int) members(merged)));
+        steps.add(new PlanStep.AwaitAgreement(merged.memberCount()));
         steps.add(new PlanStep.Replicate(replica, master));
         steps.add(new PlanStep.AwaitReplica(replica, master));
     }

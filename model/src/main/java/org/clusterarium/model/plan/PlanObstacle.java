@@ -139,6 +139,7 @@ public enum PlanObstacle {
             "node {0} was removed from the cluster but not reset. It needs CLUSTER RESET, because it still thinks that it is a member"),
     KEYS_LEFT("{1} may still have keys of these slots: {0}"),
     NOTHING_TO_UNDO("There is nothing left to undo"),
+    NOT_COMBINABLE("The staged plan contains more than moved slots. Apply or discard it before you drag slots"),
 
     // why an operation does not begin
     CONNECTION_CLOSED("The connection was closed"),
@@ -286,6 +287,7 @@ public enum PlanObstacle {
     NOT_RESTARTED("node {0} was not restarted. It still runs {1}"),
     OTHER_VERSION("node {0} runs {1}, expected {2}"),
     OTHER_SETTINGS("node {0} came back with other settings: {1}"),
+    SETTING_DIFFERS("{0} is {1}, expected {2}"),
     STARTED_EMPTY("node {0} came back without its {1} keys"),
     GIVES_NO_ANSWER("node {0} does not answer: {1}"),
     KEYS_WITHOUT_OWNER("node {0} does not answer, or has keys in slots that will have no owner"),

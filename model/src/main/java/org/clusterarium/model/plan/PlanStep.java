@@ -3,6 +3,8 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.text.WireName;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -156,6 +158,26 @@ public sealed interface PlanStep {
     /** CLUSTER REPLICATE with the id of the master, sent to the replica to be; outside a cluster REPLICAOF with its address. */
     @WireName("Replicate")
     record Replicate(NodeId node, NodeId master) implements PlanStep {
+        /**
+         * Lets members that follow a replica follow the master of their shard: they could never take over. Servers usually correct this themselves, but Redis 8
+         * can miss it after a planned failover: findings/replica-keeps-following-the-old-master.sh.
+         *
+         * @param merged each node as it describes itself
+         */
+        public static List<Replicate> ofSubReplicas(ClusterTopology merged) {
+            return merged.nodes().stream()
+                    .filter(ClusterNode::isUsable)
+                    .flatMap(replica -> replica
+                            .masterId()
+                            .flatMap(merged::node)
+                            .flatMap(ClusterNode::masterId)
+                            .flatMap(merged::node)
+                            .filter(master -> master.isMaster() && master.isUsable())
+                            .map(master -> new Replicate(replica.id(), master.id()))
+                            .stream())
+                    .toList();
+        }
+
         @Override
         public StepRule rule() {
             return StepRule.comesBack(now -> now.follow(node, master), undo -> undo.followAgain(this))

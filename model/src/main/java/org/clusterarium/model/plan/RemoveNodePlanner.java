@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
@@ -55,10 +56,7 @@ public final class RemoveNodePlanner {
                 plan.add(new PlanStep.Shutdown(leaving.id()));
             }
         }
-        long members = picture.topology().nodes().stream()
-                .filter(ClusterNode::isMember)
-                .count();
-        return plan.awaitAgreement((int) members - 1).build();
+        return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
     }
 
     /** Outside a cluster only replicas leave, and no node has to forget them. */

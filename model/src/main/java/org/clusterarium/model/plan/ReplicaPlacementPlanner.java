@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
@@ -37,7 +38,7 @@ public final class ReplicaPlacementPlanner {
         List<List<Candidate>> assigned =
                 assign(interleaved.subList(0, masters), rotated(interleaved.subList(masters, nodes.size())), replicas);
         List<List<Candidate>> improved = new AntiAffinity(interleaved.subList(0, masters), assigned).improve(seed);
-        List<SlotRange> ranges = SlotAllocationPlanner.allocate(masters);
+        List<SlotRange> ranges = allocate(masters);
         List<PlannedShard> shards = new ArrayList<>(masters);
         for (int i = 0; i < masters; i++) {
             shards.add(new PlannedShard(interleaved.get(i), ranges.get(i), improved.get(i)));
@@ -130,5 +131,27 @@ public final class ReplicaPlacementPlanner {
         public PlannedShard {
             replicas = List.copyOf(replicas);
         }
+    }
+
+    /**
+     * One range per master, ascending, as redis-cli deals them: each ends where a running sum in single precision rounds to.
+     *
+     * @throws RefusedException unless {@code 1 <= masters <= 16384}
+     */
+    public static List<SlotRange> allocate(int masters) {
+        if (masters < 1 || masters > HashSlot.COUNT) {
+            throw new RefusedException(PlanObstacle.BAD_MASTERS, HashSlot.COUNT, masters);
+        }
+        List<SlotRange> ranges = new ArrayList<>(masters);
+        float slotsPerNode = HashSlot.COUNT / (float) masters;
+        float cursor = 0;
+        int first = 0;
+        for (int i = 0; i < masters; i++) {
+            int last = i == masters - 1 ? HashSlot.COUNT - 1 : (int) Math.round((double) (cursor + slotsPerNode - 1));
+            ranges.add(new SlotRange(first, Math.max(first, last)));
+            first = Math.max(first, last) + 1;
+            cursor += slotsPerNode;
+        }
+        return ranges;
     }
 }

@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;

@@ -2,6 +2,7 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
@@ -26,12 +27,7 @@ public final class RestorePlanner {
      * @throws RefusedException if the cluster has keys, or cannot take all that the backup holds
      */
     public static Plan plan(ClusterPicture picture, BackupContent content, int databases, boolean withoutModules) {
-        picture.requireCluster();
-        picture.requireNoOpenSlots();
-        SlotSet covered = picture.topology().coveredSlots();
-        if (!covered.equals(SlotSet.ALL)) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, SlotSet.ALL.minus(covered));
-        }
+        picture.requireAllSlots();
         if (!content.modules().isEmpty() && !withoutModules) {
             List<String> names = content.modules().entrySet().stream()
                     .map(type -> type.getKey() + " (" + type.getValue() + ")")

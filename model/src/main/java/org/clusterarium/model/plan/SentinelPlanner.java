@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport.DownState;

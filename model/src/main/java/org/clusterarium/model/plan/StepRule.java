@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -85,10 +84,7 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
     }
 
     static Need replicaOf(NodeId replica, NodeId master) {
-        return now -> now.node(replica)
-                        .flatMap(ClusterNode::masterId)
-                        .filter(master::equals)
-                        .isPresent()
+        return now -> now.follows(replica, master)
                 ? Optional.empty()
                 : Optional.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, master));
     }

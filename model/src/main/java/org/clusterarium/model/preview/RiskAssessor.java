@@ -64,8 +64,8 @@ final class RiskAssessor {
         assessor.assessEmptied();
         assessor.assessMemory();
         assessor.assessHeavySlots();
-        assessor.risks.addAll(Absences.risks(plan, picture));
-        WayBackCheck.of(plan, picture).ifPresent(assessor.risks::add);
+        assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
+
         plan.steps().forEach(assessor::assessStep);
         UndoPlanner.undo(plan, picture.topology()).irreversible().stream()
                 // a forgotten node is reset, too: one risk for both
@@ -121,8 +121,8 @@ final class RiskAssessor {
         if (!lost.isEmpty()) {
             risks.add(new Risk.Uncovered(lost));
         }
-        int before = mastersWithSlots(picture.topology());
-        int masters = mastersWithSlots(after);
+        int before = picture.topology().owners().size();
+        int masters = after.owners().size();
         if (masters < ReplicaPlacementPlanner.LEAST_MASTERS && masters < before) {
             risks.add(new Risk.FewMasters(masters));
         }
@@ -135,12 +135,6 @@ final class RiskAssessor {
                 .flatMap(source -> after.node(source).stream())
                 .filter(source -> source.isMaster() && source.slots().isEmpty())
                 .forEach(source -> risks.add(new Risk.Emptied(source.id())));
-    }
-
-    private static int mastersWithSlots(ClusterTopology topology) {
-        return (int) topology.masters().stream()
-                .filter(node -> !node.slots().isEmpty())
-                .count();
     }
 
     private void assessMemory() {
@@ -229,10 +223,7 @@ final class RiskAssessor {
         NodeFacts master = picture.facts().get(failover.master());
         NodeFacts replica = picture.facts().get(failover.replica());
         // in a later step the two may have changed places: how far they are apart then is unknown
-        boolean isFollowing = picture.topology()
-                .node(failover.replica())
-                .flatMap(ClusterNode::masterId)
-                .equals(Optional.of(failover.master()));
+        boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
                 && master != null
                 && replica != null

@@ -229,4 +229,27 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
             return nodes.length;
         }
     }
+
+    /** Whether a node is a replica of this master. */
+    public boolean follows(NodeId replica, NodeId master) {
+        return node(replica)
+                .flatMap(ClusterNode::masterId)
+                .filter(master::equals)
+                .isPresent();
+    }
+
+    /** Whether the node is listed and {@linkplain ClusterNode#isUsable usable}. */
+    public boolean isUsable(NodeId id) {
+        return node(id).filter(ClusterNode::isUsable).isPresent();
+    }
+
+    /** How many nodes are listed and not in handshake. */
+    public int memberCount() {
+        return (int) nodes().stream().filter(ClusterNode::isMember).count();
+    }
+
+    /** The masters that own slots. */
+    public List<ClusterNode> owners() {
+        return masters().stream().filter(master -> !master.slots().isEmpty()).toList();
+    }
 }

@@ -240,7 +240,7 @@ class OddStatesTest {
 
     private static List<Finding> ofFirstMaster(String info, Map<String, String> settings) {
         Map<NodeId, NodeFacts> facts = Map.of(id(0), NodeFacts.of(NodeInfo.parse(info), false));
-        return ClusterCheck.check(new ClusterObservation(
+        return HealthCheck.check(new ClusterObservation(
                 HEALTHY.nodes().stream()
                         .map(node -> new NodeView(node.id(), HEALTHY))
                         .toList(),
@@ -311,11 +311,11 @@ class OddStatesTest {
     }
 
     private static List<Finding> check(List<NodeView> views) {
-        return ClusterCheck.check(ClusterObservation.of(views));
+        return HealthCheck.check(ClusterObservation.of(views));
     }
 
     private static List<Finding> check(ClusterTopology topology, Map<NodeId, NodeFacts> facts) {
-        return ClusterCheck.check(
+        return HealthCheck.check(
                 new ClusterObservation(views(topology, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of()));
     }
 

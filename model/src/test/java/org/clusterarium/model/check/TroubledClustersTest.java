@@ -196,7 +196,7 @@ class TroubledClustersTest {
                         id(0), info("role:master\r\nsync_full:8\r\nclient_output_buffer_limit_disconnections:7\r\n"),
                         id(3), info("role:slave\r\nmaster_link_status:down\r\n")),
                 Map.of("client-output-buffer-limit", limits));
-        assertThat(ClusterCheck.check(observation))
+        assertThat(HealthCheck.check(observation))
                 .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
         ClusterObservation older = observation(
                 views(HEALTHY, Set.of()),
@@ -206,7 +206,7 @@ class TroubledClustersTest {
                         id(3),
                         info("role:slave\r\nmaster_link_status:down\r\n")),
                 Map.of("client-output-buffer-limit", limits));
-        assertThat(ClusterCheck.check(older))
+        assertThat(HealthCheck.check(older))
                 .describedAs("redis 7.0 does not count how often it hung up")
                 .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 8, 0, 1 << 20));
         String more = "replica 268435456 268435456 60";
@@ -220,11 +220,11 @@ class TroubledClustersTest {
     @Test
     void aCopyThatBeginsAnewBetweenTwoLooksDoesNotPass() {
         ClusterObservation first = copying(5, 1_000);
-        List<Finding> copies = ClusterCheck.check(first);
+        List<Finding> copies = HealthCheck.check(first);
         assertThat(copies).contains(new Finding.ReplicaCopies(id(3), id(0), 5, 1_000));
 
         ClusterObservation goesOn = copying(5, 2_000);
-        List<Finding> better = Progress.judge(ClusterCheck.check(goesOn), first, goesOn);
+        List<Finding> better = Progress.judge(HealthCheck.check(goesOn), first, goesOn);
         assertThat(better).contains(new Finding.ReplicaCopies(id(3), id(0), 5, 2_000));
         assertThat(better)
                 .filteredOn(Finding.ReplicaCopies.class::isInstance)
@@ -232,7 +232,7 @@ class TroubledClustersTest {
         assertThat(copies).noneMatch(finding -> Progress.isImproving(finding, copies));
 
         ClusterObservation anew = copying(6, 500);
-        assertThat(Progress.judge(ClusterCheck.check(anew), first, anew))
+        assertThat(Progress.judge(HealthCheck.check(anew), first, anew))
                 .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
     }
 
@@ -286,7 +286,7 @@ class TroubledClustersTest {
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
         NodeFacts hiding = new NodeFacts(500, 0, 0, 0, true).closer(0, false, Set.of(), 0, 500, Optional.empty());
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
-        assertThat(ClusterCheck.check(half)).contains(new ReplicaFinding.KeysHidden(id(4), 500));
+        assertThat(HealthCheck.check(half)).contains(new ReplicaFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
         ClusterObservation closed = observation(views(failedOver, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(fix(closed).steps())
@@ -455,6 +455,6 @@ class TroubledClustersTest {
 
     private static List<Finding> check(
             List<NodeView> views, Map<NodeId, NodeFacts> facts, Map<String, String> settings) {
-        return ClusterCheck.check(observation(views, facts, settings));
+        return HealthCheck.check(observation(views, facts, settings));
     }
 }

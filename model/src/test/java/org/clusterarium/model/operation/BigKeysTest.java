@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
 import org.clusterarium.model.operation.SlotMigration.Request;
+import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;

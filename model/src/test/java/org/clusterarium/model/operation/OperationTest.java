@@ -38,6 +38,7 @@ import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -111,7 +112,9 @@ class OperationTest {
             assertThat(journal.torn()).isFalse();
             assertThat(journal.operation().plan()).isEqualTo(operation.plan());
             assertThat(journal.operation().steps()).isEqualTo(operation.steps());
-            assertThat(journal.operation().undo()).isEqualTo(operation.undo());
+            assertThat(UndoPlanner.undo(
+                            journal.operation().plan(), journal.operation().before()))
+                    .isEqualTo(UndoPlanner.undo(operation.plan(), operation.before()));
             assertThat(journal.state().phase()).isEqualTo(state.phase());
             String torn = text.substring(0, text.length() - 1 - random.nextInt(3));
             OperationJournal cut = OperationJournal.read(new StringReader(torn));

@@ -73,7 +73,10 @@ class RestartCheckTest {
     void anotherSettingIsNamedOnceAndExpectedOfTheNextServerAfterItWasAccepted() {
         Noted changed = now(FIRST, "redis 8.0.6", "maxmemory", "1048576");
         assertThat(new RestartCheck(notes, "").differences(changed, false))
-                .containsExactly(Reason.of(PlanObstacle.OTHER_SETTINGS, FIRST, "maxmemory is 1048576, expected 0"));
+                .containsExactly(Reason.of(
+                        PlanObstacle.OTHER_SETTINGS,
+                        FIRST,
+                        List.of(Reason.of(PlanObstacle.SETTING_DIFFERS, "maxmemory", "1048576", "0"))));
         notes.add(changed);
         assertThat(found(now(SECOND, "redis 8.0.6", "maxmemory", "1048576"), "", false))
                 .isEmpty();

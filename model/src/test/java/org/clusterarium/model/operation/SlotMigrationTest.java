@@ -23,6 +23,7 @@ import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.SlotMigration.Request;
+import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;

@@ -3,12 +3,12 @@ package org.clusterarium.model.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
@@ -41,7 +41,7 @@ class AnnouncedHostTest {
         List<NodeView> views = List.of(
                 new NodeView(VALKEY, ClusterNodesParser.parse(SEEN_BY_VALKEY)),
                 new NodeView(REDIS, ClusterNodesParser.parse(SEEN_BY_REDIS)));
-        assertThat(ClusterCheck.check(views, node -> "host"))
+        assertThat(Clusters.check(views, node -> "host"))
                 .contains(new Finding.NoRedirects(REDIS, List.of(VALKEY)))
                 .noneMatch(finding -> finding instanceof Finding.Ghost);
         assertThat(Membership.of(views).isMember(REDIS)).isTrue();

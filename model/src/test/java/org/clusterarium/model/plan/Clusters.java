@@ -9,8 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -48,7 +53,7 @@ public final class Clusters {
     /** Masters with one contiguous range each, as a new cluster has them, and empty ones behind; master i on host i. */
     public static ClusterTopology fresh(int masters, int empty, int replicas) {
         List<ClusterNode> nodes = new ArrayList<>();
-        var ranges = SlotAllocationPlanner.allocate(masters);
+        var ranges = ReplicaPlacementPlanner.allocate(masters);
         for (int i = 0; i < masters + empty; i++) {
             SlotSet slots = i < masters ? SlotSet.of(ranges.get(i)) : SlotSet.EMPTY;
             nodes.add(node(i, i, Optional.empty(), slots));
@@ -138,5 +143,12 @@ public final class Clusters {
     /** Number of ranges into which the slot map is broken. */
     public static int ranges(Map<NodeId, SlotSet> slots) {
         return slots.values().stream().mapToInt(own -> own.ranges().size()).sum();
+    }
+
+    /** Checks a deployment of which only views and hosts are known. */
+    public static List<Finding> check(List<NodeView> views, Function<ClusterNode, String> hostOf) {
+        Map<NodeId, String> hosts = new TreeMap<>();
+        views.forEach(view -> view.topology().nodes().forEach(node -> hosts.put(node.id(), hostOf.apply(node))));
+        return HealthCheck.check(new ClusterObservation(views, hosts, Map.of(), Map.of(), Map.of()));
     }
 }

@@ -26,7 +26,7 @@ class CreatePlannerTest {
     void everySlotIsDealtOnceAndSharesDifferByOne() {
         Seeds.each(1000, random -> {
             int masters = random.nextInt(1, 1501);
-            List<SlotRange> ranges = SlotAllocationPlanner.allocate(masters);
+            List<SlotRange> ranges = ReplicaPlacementPlanner.allocate(masters);
             assertThat(ranges).hasSize(masters);
             assertThat(ranges.stream().mapToInt(SlotRange::size).sum()).isEqualTo(16_384);
             assertThat(SlotSet.ofRanges(ranges)).isEqualTo(SlotSet.ALL);
@@ -37,8 +37,8 @@ class CreatePlannerTest {
 
     @Test
     void asManyMastersAsSlotsGetOneEach() {
-        assertThat(SlotAllocationPlanner.allocate(16_384)).allMatch(range -> range.size() == 1);
-        assertThatExceptionOfType(RefusedException.class).isThrownBy(() -> SlotAllocationPlanner.allocate(16_385));
+        assertThat(ReplicaPlacementPlanner.allocate(16_384)).allMatch(range -> range.size() == 1);
+        assertThatExceptionOfType(RefusedException.class).isThrownBy(() -> ReplicaPlacementPlanner.allocate(16_385));
     }
 
     @Test

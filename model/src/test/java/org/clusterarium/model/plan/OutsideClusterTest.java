@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -122,12 +122,12 @@ class OutsideClusterTest {
     @Test
     void theDoctorLooksAtWhatThereIsWithoutSlots() {
         Function<ClusterNode, String> hosts = node -> node.address().host();
-        assertThat(ClusterCheck.check(List.of(new NodeView(MASTER, SERVERS)), hosts))
+        assertThat(Clusters.check(List.of(new NodeView(MASTER, SERVERS)), hosts))
                 .isEmpty();
         ClusterTopology split = new ClusterTopology(
                 Shape.REPLICATION,
                 List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
-        assertThat(ClusterCheck.check(List.of(new NodeView(MASTER, split)), hosts))
+        assertThat(Clusters.check(List.of(new NodeView(MASTER, split)), hosts))
                 .containsExactly(
                         new Finding.MasterWithoutReplica(MASTER), new Finding.SeveralMasters(List.of(MASTER, id(1))));
     }
@@ -153,7 +153,7 @@ class OutsideClusterTest {
         }
         ClusterTopology both = new ClusterTopology(
                 Shape.REPLICATION, List.of(server(0, Optional.empty()), server(1, Optional.empty())));
-        return ClusterCheck.check(new ClusterObservation(
+        return HealthCheck.check(new ClusterObservation(
                         List.of(new NodeView(MASTER, both)), Map.of(), facts, Map.of(), Map.of()))
                 .stream()
                 .filter(finding -> !(finding instanceof Finding.MasterWithoutReplica))

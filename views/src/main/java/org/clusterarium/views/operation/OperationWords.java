@@ -106,7 +106,7 @@ final class OperationWords {
 
     String problem(StagingProblem problem) {
         String key = "problem." + problem.kind().name().toLowerCase(Locale.ROOT);
-        String detail = problem.reason().map(this::reason).orElseGet(() -> named(problem.detail()));
+        String detail = problem.reason().map(this::failure).orElse("");
         return detail.isEmpty() ? get(key) : get(key) + " " + detail;
     }
 

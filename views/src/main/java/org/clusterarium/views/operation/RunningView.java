@@ -213,9 +213,10 @@ final class RunningView extends VBox {
                 .orElse("");
         boolean interrupted = operation.phase() == OperationPhase.INTERRUPTED;
         String awaited = operation.progress().awaited().map(words::reason).orElse("");
+        String problem = operation.progress().problem().map(words::failure).orElse("");
         List<Finding> keysLeft = model.keysLeft().get();
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
-        String wanted = host + "" + sentinel + reason + interrupted + awaited + keysLeft;
+        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft;
         if (wanted.equals(notes.getUserData())) {
             return;
         }
@@ -231,6 +232,10 @@ final class RunningView extends VBox {
         } else if (interrupted) {
             notes.getChildren().add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
         }
+        if (!problem.isEmpty()) {
+            notes.getChildren()
+                    .add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
+        }
         if (!keysLeft.isEmpty()) {
             FindingWords findings = new FindingWords(context.messages().locale(), words::name, MOST_SLOTS);
             notes.getChildren()
@@ -243,6 +248,10 @@ final class RunningView extends VBox {
         if (!awaited.isEmpty()) {
             notes.getChildren().add(awaited(words, awaited, operation.progress().waitsForPerson()));
         }
+        showHandOver(words, host, sentinel);
+    }
+
+    private void showHandOver(OperationWords words, Optional<PlanStep.HandOver> host, Optional<NodeAddress> sentinel) {
         host.ifPresent(free -> {
             boolean isOne = free.nodes().size() == 1;
             String nodes = words.names(free.nodes());

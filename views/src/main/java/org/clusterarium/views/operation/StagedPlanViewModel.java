@@ -27,6 +27,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -74,11 +75,6 @@ public final class StagedPlanViewModel {
     private interface PlanEdit {
         /** @throws RefusedException why it cannot be planned */
         Optional<Plan> apply(Optional<Plan> plan, ClusterSurvey seen);
-    }
-
-    /** A drag while something is staged that more than moves slots. */
-    private static final class NotCombinable extends RuntimeException {
-        private static final long serialVersionUID = 1L;
     }
 
     public StagedPlanViewModel(MomentViewModel moment, Executor windowThread) {
@@ -269,7 +265,8 @@ public final class StagedPlanViewModel {
 
     private void change(UnaryOperator<PlanDraft> change) {
         edit((now, seen) -> {
-            PlanDraft draft = now.map(plan -> PlanDraft.of(plan).orElseThrow(NotCombinable::new))
+            PlanDraft draft = now.map(plan ->
+                            PlanDraft.of(plan).orElseThrow(() -> new RefusedException(PlanObstacle.NOT_COMBINABLE)))
                     .orElse(PlanDraft.EMPTY);
             return Optional.of(change.apply(draft).plan(seen.picture()));
         });
@@ -287,7 +284,7 @@ public final class StagedPlanViewModel {
         Optional<Operations> port = operations();
         problem.set(Optional.empty());
         if (port.isEmpty()) {
-            problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, "")));
+            problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, Optional.empty())));
             return;
         }
         wishes.add(edit);
@@ -314,8 +311,9 @@ public final class StagedPlanViewModel {
         looking.set(false);
         if (seen == null) {
             wishes.clear();
-            problem.set(Optional.of(StagingProblem.of(
-                    StagingProblem.Kind.SURVEY_FAILED, failure == null ? new IllegalStateException("") : failure)));
+            problem.set(Optional.of(new StagingProblem(
+                    StagingProblem.Kind.SURVEY_FAILED,
+                    Optional.ofNullable(failure).map(Reason::of))));
             return;
         }
         survey = Optional.of(seen);
@@ -332,8 +330,6 @@ public final class StagedPlanViewModel {
                 now = edit.apply(now, seen).filter(plan -> !plan.isEmpty());
             } catch (RefusedException e) {
                 problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, e)));
-            } catch (NotCombinable e) {
-                problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NOT_COMBINABLE, "")));
             }
         }
         wishes.clear();

@@ -2,19 +2,9 @@ package org.clusterarium.views.operation;
 
 import java.util.Optional;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.text.Failures;
 
-/**
- * Why something about a plan did not work.
- *
- * @param detail what the port said; may name nodes by their ids; may be empty
- * @param reason of the planner, in the place of the detail
- */
-public record StagingProblem(Kind kind, String detail, Optional<Reason> reason) {
-    StagingProblem(Kind kind, String detail) {
-        this(kind, detail, Optional.empty());
-    }
+/** Why something about a plan did not work; the reason is empty where the kind says it all. */
+public record StagingProblem(Kind kind, Optional<Reason> reason) {
 
     /** What did not work. */
     public enum Kind {
@@ -24,18 +14,12 @@ public record StagingProblem(Kind kind, String detail, Optional<Reason> reason) 
         SURVEY_FAILED,
         /** What was asked for cannot be planned. */
         IMPOSSIBLE,
-        /** The staged plan does more than moving slots, so that nothing can be dragged into it. */
-        NOT_COMBINABLE,
+
         /** The operation was not begun. */
         NOT_STARTED
     }
 
     static StagingProblem of(Kind kind, Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-
-        if (cause instanceof RefusedException refused) {
-            return new StagingProblem(kind, "", Optional.of(refused.reason()));
-        }
-        return new StagingProblem(kind, Failures.message(cause));
+        return new StagingProblem(kind, Optional.of(Reason.of(failure)));
     }
 }

@@ -22,10 +22,10 @@ import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -282,11 +282,7 @@ public final class WizardViewModel {
     }
 
     private String reason(Throwable trouble) {
-        Throwable cause = Failures.cause(trouble);
-        if (cause instanceof RefusedException refused) {
-            return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(refused.reason());
-        }
-        return Failures.message(cause);
+        return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(Reason.of(trouble));
     }
 
     /** What the wizard does, which differs for some outside a cluster. */

@@ -5,8 +5,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -35,9 +33,7 @@ public final class ReasonWords {
 
     /** Why something failed: in this language if it was refused for a reason, otherwise in the words of the failure. */
     public String of(Throwable failure) {
-        return Failures.cause(failure) instanceof RefusedException refused
-                ? of(refused.reason())
-                : Failures.message(failure);
+        return of(Reason.of(failure));
     }
 
     /** Number and ranges, the ranges cut where there are many. */

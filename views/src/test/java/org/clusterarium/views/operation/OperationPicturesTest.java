@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
@@ -143,6 +144,18 @@ class OperationPicturesTest {
                                     "6640",
                                     Reason.of(PlanObstacle.SAID, "BUSYKEY Target key name already exists"))),
                     new OperationEvent.Stopped(6));
+        });
+    }
+
+    @Test
+    void aRefusalToGoOnIsShown() {
+        picture("operation-refused-light-zh", Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, window -> {
+            run(window);
+            port.happens(new OperationEvent.Pause(), new OperationEvent.Stopped(5), new OperationEvent.Stopped(6));
+            port.refuses(Reason.of(PlanObstacle.HEIR_MISSING, HOST01_6381));
+            window.operations().running().pulse(1_000_000);
+            assertThat(strip().lookupAll(".label"))
+                    .anyMatch(label -> ((Labeled) label).getText().startsWith("操作无法继续"));
         });
     }
 

@@ -13,7 +13,9 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
@@ -102,7 +104,9 @@ class OperationsViewModelTest {
         operations.apply();
 
         assertThat(operations.staged().problem().get())
-                .contains(new StagingProblem(StagingProblem.Kind.NOT_STARTED, "another window is at work"));
+                .contains(new StagingProblem(
+                        StagingProblem.Kind.NOT_STARTED,
+                        Optional.of(Reason.of(PlanObstacle.SAID, "another window is at work"))));
         assertThat(operations.staged().staged().get()).isPresent();
         assertThat(operations.starting().get()).isFalse();
     }

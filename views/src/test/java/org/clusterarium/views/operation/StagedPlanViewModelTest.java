@@ -20,6 +20,8 @@ import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -183,7 +185,9 @@ class StagedPlanViewModelTest {
         staged.stageSlots(SOME, HOST02_6381);
 
         assertThat(staged.problem().get())
-                .contains(new StagingProblem(StagingProblem.Kind.SURVEY_FAILED, "no node answers"));
+                .contains(new StagingProblem(
+                        StagingProblem.Kind.SURVEY_FAILED,
+                        Optional.of(Reason.of(PlanObstacle.SAID, "no node answers"))));
         assertThat(staged.looking().get()).isFalse();
     }
 
@@ -197,7 +201,7 @@ class StagedPlanViewModelTest {
         assertThat(plan().plan()).isEqualTo(failover);
 
         staged.stageSlots(SOME, HOST02_6381);
-        assertThat(staged.problem().get().orElseThrow().kind()).isEqualTo(StagingProblem.Kind.NOT_COMBINABLE);
+        assertThat(staged.problem().get().orElseThrow().reason()).contains(Reason.of(PlanObstacle.NOT_COMBINABLE));
         assertThat(plan().plan()).isEqualTo(failover);
         staged.undo();
         assertThat(plan().plan().kind()).isEqualTo(PlanKind.RESHARD);

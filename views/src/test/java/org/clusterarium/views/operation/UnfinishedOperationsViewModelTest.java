@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -70,7 +72,8 @@ class UnfinishedOperationsViewModelTest {
         port.refusing("the journal is locked");
         left.leave(left.left().get().getFirst());
 
-        assertThat(left.problem().get().orElseThrow().detail()).isEqualTo("the journal is locked");
+        assertThat(left.problem().get().orElseThrow().reason())
+                .contains(Reason.of(PlanObstacle.SAID, "the journal is locked"));
         assertThat(left.left().get()).hasSize(1);
         assertThat(left.busy().get()).isFalse();
     }

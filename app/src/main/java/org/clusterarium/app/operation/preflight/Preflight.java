@@ -10,11 +10,11 @@ import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.backup.TargetCluster;
 import org.clusterarium.app.operation.step.StepContext;
-import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
@@ -141,7 +141,7 @@ public final class Preflight {
                 .filter(master ->
                         !answering.contains(master.id()) && !master.slots().isEmpty())
                 .forEach(silent -> wrong.add(silent.address().hostAndPort() + " could not be asked"));
-        List<Finding> errors = ClusterCheck.check(views, node -> node.address().host()).stream()
+        List<Finding> errors = SlotCheck.check(views, now).stream()
                 .filter(Finding::blocksMoves)
                 .toList();
         int number = wrong.size() + errors.size();

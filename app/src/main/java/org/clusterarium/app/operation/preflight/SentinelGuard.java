@@ -54,20 +54,14 @@ final class SentinelGuard {
                 Stream.of(failover.master(), failover.replica()).forEach(promoted::add);
             } else if (step instanceof PlanStep.Detach detach) {
                 led.add(detach.node());
-            } else if (step instanceof PlanStep.Replicate replicate && !follows(replicate, now)) {
+            } else if (step instanceof PlanStep.Replicate replicate
+                    && !now.follows(replicate.node(), replicate.master())) {
+                // a replica that is restarted and keeps its master is what the Sentinels want, too
                 led.add(replicate.node());
             }
         }
         promoted.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_PROMOTES));
         led.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_LEADS));
-    }
-
-    /** A replica that is restarted and keeps its master is what the Sentinels want, too. */
-    private static boolean follows(PlanStep.Replicate replicate, ClusterTopology now) {
-        return now.node(replicate.node())
-                .flatMap(ClusterNode::masterId)
-                .filter(replicate.master()::equals)
-                .isPresent();
     }
 
     private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {

@@ -49,7 +49,7 @@ public final class OperationRun implements AutoCloseable {
     private volatile @Nullable OperationRunner runner;
     private volatile OperationPace pace;
     private volatile boolean stopWanted;
-    private volatile String problem = "";
+    private volatile Optional<Reason> problem = Optional.empty();
 
     /** Moves that the servers did not let go when they were asked to. */
     private List<Reason> stillRunning = List.of();
@@ -368,8 +368,8 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /** Why it stopped, or could not go on, if no step tells; empty for nothing. */
-    void problem(String words) {
-        problem = words;
+    void problem(Optional<Reason> reason) {
+        problem = reason;
     }
 
     /** Where it stands. Cheap. */

@@ -50,6 +50,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.preview.MoveContents;
@@ -212,7 +213,7 @@ public final class OperationService implements SessionWork {
                 starting = false;
             }
             if (failure != null) {
-                one.problem(Failures.message(failure));
+                one.problem(Optional.of(Reason.of(failure)));
             }
         });
     }
@@ -249,7 +250,7 @@ public final class OperationService implements SessionWork {
                     return one.state();
                 })
                 .exceptionally(failure -> {
-                    one.problem(Failures.message(failure));
+                    one.problem(Optional.of(Reason.of(failure)));
                     return one.state();
                 }));
     }
@@ -363,7 +364,7 @@ public final class OperationService implements SessionWork {
                 attempt.run();
             } catch (IOException | RuntimeException e) {
                 LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
-                one.problem(Failures.message(e));
+                one.problem(Optional.of(Reason.of(e)));
             } finally {
                 stopped(one);
             }
@@ -380,7 +381,7 @@ public final class OperationService implements SessionWork {
             run = one;
             running = thread;
         }
-        one.problem("");
+        one.problem(Optional.empty());
         thread.start();
         return one.progress();
     }

@@ -96,7 +96,7 @@ final class RunProgress implements OperationListener {
      *
      * @param problem why it stopped, or could not go on, if no step tells; empty for nothing
      */
-    OperationProgress at(OperationPace pace, String problem) {
+    OperationProgress at(OperationPace pace, Optional<Reason> problem) {
         Progress last = latest;
         boolean isRunning = runs;
         // only now: an attempt that is over has left its state

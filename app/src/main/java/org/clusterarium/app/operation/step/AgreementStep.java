@@ -20,7 +20,6 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.SubReplicas;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -149,7 +148,7 @@ final class AgreementStep extends NodeStep {
 
     /** The plan has succeeded even if a server refuses these. Then the check names the replica. */
     private List<Question> correctionsOfReplicas(List<NodeView> views) {
-        return SubReplicas.repairs(MergedView.of(views)).stream()
+        return PlanStep.Replicate.ofSubReplicas(MergedView.of(views)).stream()
                 .filter(repair -> !departed.contains(repair.master()))
                 .filter(repair ->
                         views.stream().anyMatch(view -> view.observer().equals(repair.node())))

@@ -11,7 +11,6 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -89,8 +88,7 @@ final class AwaitReturnStep extends NodeStep {
         if (!told.master() && !told.masterLinkUp()) {
             return Optional.of(why(PlanObstacle.NOT_BACK_IN_SYNC, node));
         }
-        boolean isBack = views.stream()
-                .allMatch(view -> view.node(node).filter(ClusterNode::isUsable).isPresent());
+        boolean isBack = views.stream().allMatch(view -> view.isUsable(node));
         return isBack ? Optional.empty() : Optional.of(why(PlanObstacle.NOT_BACK, node));
     }
 

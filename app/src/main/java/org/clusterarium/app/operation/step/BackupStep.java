@@ -83,8 +83,7 @@ abstract class BackupStep extends NodeStep {
             boolean isOpen =
                     now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());
             // a slot that left and came back has given its master a new epoch
-            boolean hasReturned = before.masters().stream()
-                    .filter(master -> !master.slots().isEmpty())
+            boolean hasReturned = before.owners().stream()
                     .anyMatch(master -> now.node(master.id())
                             .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
                             .isPresent());

@@ -83,11 +83,7 @@ final class FailoverStep extends NodeStep {
 
     /** Masters that do not know yet whose replica it is give it no votes. */
     private boolean isReady(ClusterTopology view) {
-        return !isAgreed()
-                || view.node(step.replica())
-                        .flatMap(ClusterNode::masterId)
-                        .filter(step.master()::equals)
-                        .isPresent();
+        return !isAgreed() || view.follows(step.replica(), step.master());
     }
 
     /**

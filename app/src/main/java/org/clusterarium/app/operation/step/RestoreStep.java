@@ -26,8 +26,9 @@ final class RestoreStep extends NodeStep {
     @Override
     public void needs(RequiredRights rights) {
         rights.viewOfAll();
-        context().now().masters().stream()
-                .filter(master -> !master.slots().isEmpty())
+        context()
+                .now()
+                .owners()
                 .forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
     }
 

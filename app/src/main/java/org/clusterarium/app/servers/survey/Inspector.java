@@ -24,7 +24,6 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.SuccessorCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -272,7 +271,7 @@ public final class Inspector {
                     .flatMap(user -> user.name().stream())
                     .collect(Collectors.joining(" "));
             if (!users.isEmpty()) {
-                configuration.put(SuccessorCheck.USERS, users);
+                configuration.put(ConfigurationCheck.USERS, users);
             }
         }
         return configuration;

@@ -41,6 +41,7 @@ import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -103,7 +104,8 @@ class OperationServiceTest {
             assertThatThrownBy(() -> done(operations.start(stale, OperationPace.FULL)))
                     .hasMessageContaining("no longer fits the cluster");
 
-            run(operations, end.state().operation().undo().plan());
+            Operation done = end.state().operation();
+            run(operations, UndoPlanner.undo(done.plan(), done.before()).plan());
             assertThat(slots(operations, second)).isEqualTo(SHARE);
             assertThat(keys(cluster)).isEqualTo(KEYS);
         }

@@ -86,7 +86,7 @@ class RunProgressTest {
     }
 
     private OperationProgress now() {
-        return progress.at(OperationPace.FULL, "");
+        return progress.at(OperationPace.FULL, Optional.empty());
     }
 
     private static OperationState state() {

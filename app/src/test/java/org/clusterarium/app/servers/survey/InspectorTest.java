@@ -12,8 +12,8 @@ import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
-import org.clusterarium.model.check.ClusterCheck;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
@@ -56,7 +56,7 @@ class InspectorTest {
             assertThat(survey.picture().factsOf(second).maxMemoryBytes()).isEqualTo(100L << 20);
             assertThat(survey.observation().currentEpochs()).hasSize(4);
             assertThat(survey.troubles()).isEmpty();
-            assertThat(ClusterCheck.check(survey.observation()))
+            assertThat(HealthCheck.check(survey.observation()))
                     .filteredOn(Finding.ConfigurationDiffers.class::isInstance)
                     .singleElement()
                     .extracting(finding -> ((Finding.ConfigurationDiffers) finding).parameter())

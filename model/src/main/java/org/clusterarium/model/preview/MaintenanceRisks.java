@@ -5,24 +5,30 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
-/** What a deployment cannot do, or would not survive, while a plan is carried out: some of its servers are away for a while. */
-final class Absences {
+/** The risks of maintenance: what a deployment cannot do or would not survive while servers are away, and when an upgrade can no longer be undone. */
+final class MaintenanceRisks {
     private final Plan plan;
     private final ClusterPicture picture;
     /** Masters that refuse writes already, or were named. */
@@ -32,15 +38,16 @@ final class Absences {
     private final Set<NodeId> oneByOne = new LinkedHashSet<>();
     private final Set<Finding> uncovered = new LinkedHashSet<>();
 
-    private Absences(Plan plan, ClusterPicture picture) {
+    private MaintenanceRisks(Plan plan, ClusterPicture picture) {
         this.plan = plan;
         this.picture = picture;
     }
 
     static List<Risk> risks(Plan plan, ClusterPicture picture) {
-        Absences absences = new Absences(plan, picture);
-        absences.follow();
-        return absences.risks;
+        MaintenanceRisks assessor = new MaintenanceRisks(plan, picture);
+        assessor.follow();
+        wayBackCloses(plan, picture).ifPresent(assessor.risks::add);
+        return assessor.risks;
     }
 
     private void follow() {
@@ -136,5 +143,61 @@ final class Absences {
                         < picture.factsOf(master.id()).wantedReplicas())
                 .map(ClusterNode::id)
                 .toList();
+    }
+
+    /** The step of an upgrade after which servers of the old version cannot copy the data any more. */
+    private static Optional<Risk> wayBackCloses(Plan plan, ClusterPicture picture) {
+        Set<NodeId> restarted = new TreeSet<>();
+        String wanted = "";
+        for (PlanStep step : plan.steps()) {
+            Optional<Risk> closes = Optional.empty();
+            // whole hosts are handed over for other work, too
+            if (step instanceof PlanStep.VerifyRestart verified
+                    && (verified.nodes().size() == 1 || !verified.version().isEmpty())) {
+                restarted.addAll(verified.nodes());
+                wanted = verified.version();
+            } else if (step instanceof PlanStep.Failover(var heir, var master, var mode)) {
+                closes = closing(step, picture, master, then(picture, heir, restarted.contains(heir), wanted));
+            } else if (step instanceof SentinelStep.FailOver failover) {
+                NodeId heir = failover.replica();
+                closes = closing(
+                        step, picture, failover.master(), then(picture, heir, restarted.contains(heir), wanted));
+            }
+            if (closes.isPresent()) {
+                return closes;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What the heir will run; empty if that is not known. */
+    private static String then(ClusterPicture picture, NodeId heir, boolean isRestarted, String wanted) {
+        String now = picture.factsOf(heir).version();
+        if (!isRestarted || wanted.contains(" ")) {
+            return isRestarted ? wanted : now;
+        }
+        return wanted.isEmpty() ? "" : now.substring(0, now.indexOf(' ') + 1) + wanted;
+    }
+
+    private static Optional<Risk> closing(PlanStep step, ClusterPicture picture, NodeId master, String then) {
+        String now = picture.factsOf(master).version();
+        boolean mayClose = then.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, then);
+        return now.isEmpty() || !mayClose
+                ? Optional.empty()
+                : Optional.of(new Risk.WayBackCloses(step, ReportedVersion.words(now), asWritten(then)));
+    }
+
+    /** In the middle of an upgrade, the version of the plan is unknown. */
+    private static boolean isMixed(ClusterPicture picture) {
+        return picture.facts().values().stream()
+                        .map(NodeFacts::version)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** {@code Redis 8.6} if that is what the person asks for. */
+    private static String asWritten(String version) {
+        return version.isEmpty() ? "" : version.substring(0, 1).toUpperCase(Locale.ROOT) + version.substring(1);
     }
 }

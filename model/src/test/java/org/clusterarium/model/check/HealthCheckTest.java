@@ -26,7 +26,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 /** Masters 0, 1, 2 on hosts 0, 1, 2; replicas 3, 4, 5 of them on hosts 1, 2, 0. */
-class ClusterCheckTest {
+class HealthCheckTest {
     private static final ClusterTopology HEALTHY = Clusters.fresh(3, 0, 1);
     private static final SlotSet SOME = SlotSet.of(new SlotRange(100, 200));
     private static final OpenSlot MIGRATING = new OpenSlot(7, OpenSlot.Direction.MIGRATING, id(1));
@@ -148,7 +148,7 @@ class ClusterCheckTest {
                 id(1), Map.of("cluster-node-timeout", "5000", "dir", "/b"));
         ClusterObservation observation = new ClusterObservation(
                 views(HEALTHY), Map.of(), facts, Map.of(id(0), 9L, id(1), 9L, id(2), 8L), configuration);
-        assertThat(ClusterCheck.check(observation))
+        assertThat(HealthCheck.check(observation))
                 .containsExactly(
                         new Finding.EpochsDiffer(8, 9, List.of(id(2))),
                         new Finding.MasterWithoutReplica(id(1)),
@@ -162,11 +162,11 @@ class ClusterCheckTest {
     void aReplicaThatReceivesAFullCopyIsNotCalledCutOff() {
         Map<NodeId, NodeFacts> facts = new TreeMap<>(
                 Map.of(id(4), NodeFacts.of(NodeInfo.parse("role:slave\r\nmaster_sync_in_progress:1\r\n"), false)));
-        assertThat(ClusterCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
+        assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
                 .contains(new Finding.ReplicaCopies(id(4), id(1), 0, 0))
                 .doesNotContain(new Finding.ReplicaLinkDown(id(4), id(1)));
         facts.put(id(1), NodeFacts.of(NodeInfo.parse("role:master\r\nconnected_slaves:0\r\n"), false));
-        assertThat(ClusterCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
+        assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
                 .as("one without the master's password tries it each second")
                 .contains(new Finding.ReplicaLinkDown(id(4), id(1)));
     }
@@ -188,7 +188,7 @@ class ClusterCheckTest {
             info.append("slave%d:ip=%s,port=%d,state=online\r\n".formatted(i, replicas[i].host(), replicas[i].port()));
         }
         Map<NodeId, NodeFacts> facts = Map.of(id(0), NodeFacts.of(NodeInfo.parse(info.toString()), false));
-        return ClusterCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of()));
+        return HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of()));
     }
 
     @Test
@@ -263,7 +263,7 @@ class ClusterCheckTest {
     }
 
     private static List<Finding> check(List<NodeView> views) {
-        return ClusterCheck.check(ClusterObservation.of(views));
+        return HealthCheck.check(ClusterObservation.of(views));
     }
 
     /** The same view from every node, as in a cluster where all has been heard. */
