@@ -41,7 +41,7 @@ public final class LogJob {
             Optional<FailoverStory> story = FailoverStory.latest(timeline, end);
             return new Told(
                     story.map(FailoverStory::startMicros).orElse(0L),
-                    new StoryFormatter(Locale.ENGLISH).sentences(story, timeline, timeline.snapshotAt(end), end));
+                    new StoryFormatter(Locale.ENGLISH).sentences(story, timeline.snapshotAt(end)));
         }
 
         Instant at(StorySentence sentence) {

@@ -32,11 +32,7 @@ public final class ReplayJob {
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options(NAME, scenario));
         lab.runTo(until);
         List<StorySentence> story = new StoryFormatter(Locale.ENGLISH)
-                .sentences(
-                        FailoverStory.latest(lab.timeline(), lab.nowMicros()),
-                        lab.timeline(),
-                        lab.latest(),
-                        lab.nowMicros());
+                .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest());
         String trace = VirtualRun.trace(scenario, until);
         console.tell(() -> json(story, lab.latest().probe(), trace), () -> {
             story.forEach(sentence -> console.out()

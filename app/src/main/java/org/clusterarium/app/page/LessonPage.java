@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.NodeReferences;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
@@ -80,9 +82,15 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
         }
     }
 
-    private static void write(Lesson.Block block, ObjectNode json) {
+    private String withAddresses(String text) {
+        return NodeReferences.preview(
+                text, VirtualLab.form(new VirtualLab.Options(name, scenario())), Optional.empty());
+    }
+
+    private void write(Lesson.Block block, ObjectNode json) {
         switch (block) {
-            case Lesson.Prose prose -> json.put("html", prose.html());
+            case Lesson.Prose prose ->
+                json.put("html", prose.with(this::withAddresses).html());
             case Lesson.Trial trial -> json.put("experiment", trial.text());
             case Lesson.Question question -> {
                 ArrayNode choices = json.putArray("choices");

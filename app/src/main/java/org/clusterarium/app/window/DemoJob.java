@@ -80,8 +80,7 @@ final class DemoJob {
     private void finish(ClusterSession cluster, List<Path> frames, Path recording) {
         Optional<FailoverStory> story = FailoverStory.latest(cluster.timeline(), cluster.nowMicros());
         StoryFormatter formatter = new StoryFormatter(Locale.ENGLISH);
-        List<StorySentence> sentences =
-                formatter.sentences(story, cluster.timeline(), cluster.latest(), cluster.nowMicros());
+        List<StorySentence> sentences = formatter.sentences(story, cluster.latest());
         console.tell(() -> json(sentences, cluster.latest(), frames, recording), () -> {
             story.ifPresent(told -> console.out().print(formatter.asText(told, sentences, cluster.latest())));
             frames.forEach(frame -> console.out().println("Frame      " + frame));

@@ -1,6 +1,7 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.topology.NodeAddress;
@@ -27,6 +28,11 @@ public interface Lab {
      */
     default CompletionStage<NodeAddress> startNode(String host) {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further nodes"));
+    }
+
+    /** The number that decides all random choices of a simulation; empty for a lab on real sockets. */
+    default OptionalLong seed() {
+        return OptionalLong.empty();
     }
 
     /** What is at an address, seen from a lab. */

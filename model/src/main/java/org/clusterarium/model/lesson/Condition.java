@@ -15,18 +15,27 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** What an experiment waits for. */
 public enum Condition {
-    /** A node does not answer another one: PFAIL. */
+    /** A node does not answer another one: PFAIL or SDOWN. */
     SUSPECTED(
-            "suspected", sight -> sight.happened(event -> event instanceof TraceEvent.Suspected it && it.suspected())),
-    /** A majority agrees: FAIL. */
-    FAILED("failed", sight -> sight.happened(event -> event instanceof TraceEvent.Failed it && it.failed())),
-    /** A master has voted for a replica. */
-    VOTED("voted", sight -> sight.happened(TraceEvent.VoteGranted.class::isInstance)),
-    /** A replica of a cluster has taken the place of its master. */
+            "suspected",
+            sight -> sight.published("+sdown")
+                    || sight.happened(event -> event instanceof TraceEvent.Suspected it && it.suspected())),
+    /** Enough others agree: FAIL or ODOWN. */
+    FAILED(
+            "failed",
+            sight -> sight.published("+odown")
+                    || sight.happened(event -> event instanceof TraceEvent.Failed it && it.failed())),
+    /** A master has voted for a replica, or a Sentinel for a leader. */
+    VOTED(
+            "voted",
+            sight -> sight.published("+vote-for-leader") || sight.happened(TraceEvent.VoteGranted.class::isInstance)),
+    /** A replica has taken the place of its master. */
     PROMOTED("promoted", sight -> sight.happened(TraceEvent.Promoted.class::isInstance)),
     WRITES_STOP("writes stop", sight -> sight.says(Question.TAKES_WRITES, Answer.NO)),
     WRITES_GO_ON("writes go on", sight -> sight.says(Question.TAKES_WRITES, Answer.YES)),
-    TWO_MASTERS("two masters", sight -> sight.says(Question.ONE_MASTER, Answer.NO)),
+    TWO_MASTERS(
+            "two masters",
+            sight -> sight.says(Question.ONE_MASTER, Answer.NO) || sight.says(Question.SOLE_MASTER, Answer.NO)),
     /** Nothing is missing, and lost writes are counted. */
     HEALED(
             "healed",
@@ -70,6 +79,11 @@ public enum Condition {
     record Sight(DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<Light> lights) {
         boolean happened(Predicate<TraceEvent> wanted) {
             return timeline.events(sinceMicros, nowMicros + 1).stream().anyMatch(wanted);
+        }
+
+        boolean published(String channel) {
+            return happened(event ->
+                    event instanceof TraceEvent.SentinelSaid it && it.event().equals(channel));
         }
 
         boolean says(Question question, Answer answer) {

@@ -197,6 +197,11 @@ public final class ExperimentRun {
         }
     }
 
+    /** Whole seconds since the current step began. */
+    public int waitedSeconds(long nowMicros) {
+        return (int) ((nowMicros - stepMicros) / 1_000_000);
+    }
+
     /** What is waited for now; empty if nothing is. */
     public Optional<Experiment.Step> waitsFor() {
         return isDone() ? Optional.empty() : Optional.of(experiment.steps().get(next));

@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.clusterarium.model.deployment.ProcessState;
 
 /**
@@ -17,6 +18,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static final long FIRST_LOOK_BACK_MICROS = 60_000_000;
     private static final long ONE_TROUBLE_MICROS = 60_000_000;
+    private static final Set<String> SENTINEL_SIGNS =
+            Set.of("+sdown", "+odown", "+try-failover", "+switch-master", "+tilt", "+reboot");
 
     public FailoverStory {
         steps = List.copyOf(steps);
@@ -47,7 +50,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** The story that begins at a moment, with or without a fault: also that of a manual failover. */
     public static FailoverStory since(Timeline timeline, long startMicros, long nowMicros) {
-        StoryBuilder teller = new StoryBuilder(startMicros, timeline.snapshotAt(startMicros - 1));
+        StoryBuilder teller = new StoryBuilder(timeline, startMicros);
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
         teller.prepare(events);
         events.forEach(teller::tell);
@@ -67,8 +70,11 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isSign = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
                     || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
+                    || event instanceof TraceEvent.SentinelSaid said && SENTINEL_SIGNS.contains(said.event())
                     || event instanceof TraceEvent.Promoted;
-            boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected();
+            boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
+                    || event instanceof TraceEvent.ElectionScheduled
+                    || event instanceof TraceEvent.ElectionStarted;
             if (isSure && event.timeMicros() < first.orElseThrow() - ONE_TROUBLE_MICROS) {
                 return first;
             }

@@ -48,13 +48,14 @@ final class StoryBuilder {
     private final Set<NodeId> failed = new LinkedHashSet<>();
     private final Set<NodeId> callingItDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
+    private final SentinelStory sentinels;
     private int covered;
     private boolean hasReturned;
 
-    /** @param before the deployment just before the story begins */
-    StoryBuilder(long start, DeploymentSnapshot before) {
+    StoryBuilder(Timeline timeline, long start) {
         this.start = start;
-        this.before = before;
+        before = timeline.snapshotAt(start - 1);
+        sentinels = new SentinelStory(timeline);
         coveredBefore = before.health().coveredSlots().size();
         covered = coveredBefore;
         for (ClusterNode node : before.topology().nodes()) {
@@ -85,6 +86,7 @@ final class StoryBuilder {
             case CoverageChanged change -> tellCoverage(change);
             case BecameReplica change -> tellReplica(change);
             case Synchronised synchronised -> tellSynchronised(synchronised);
+            case TraceEvent.SentinelSaid said -> sentinels.of(said).forEach(this::add);
             default -> tellElection(event);
         }
         if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {

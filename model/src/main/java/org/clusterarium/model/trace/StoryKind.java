@@ -47,5 +47,11 @@ public enum StoryKind {
     /** {@code actor} has everything of {@code subject} again by what it had missed, in {@code durationMicros}. */
     SYNCHRONISED_PARTIALLY,
     /** Every node that was away is back and in step: {@code count} nodes. */
-    ALL_RETURNED
+    ALL_RETURNED,
+    /** The Sentinel {@code actor} published {@code news}, such as {@code +sdown} or its vote. */
+    SENTINEL_EVENT,
+    /** The Sentinel {@code actor} has lost a master and reaches {@code count} Sentinels, itself included. A failover takes {@code needed}. */
+    TOO_FEW_SENTINELS,
+    /** A Sentinel did not choose the replica {@code subject}, because of {@code handicap}. */
+    NOT_CHOSEN
 }

@@ -3,6 +3,9 @@ package org.clusterarium.model.trace;
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaComparison;
+import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.SentinelNews;
 
 /**
  * One line of a {@link FailoverStory}; {@link StoryKind} says which of the arguments it uses and how. Unused ones are empty or 0.
@@ -16,7 +19,17 @@ public record StoryStep(
         Optional<NodeId> subject,
         Optional<NodeId> actor,
         Optional<Fault> fault,
+        Optional<SentinelNews> news,
+        Optional<Handicap> handicap,
         int count,
         int needed,
         long epoch,
-        long durationMicros) {}
+        long durationMicros) {
+
+    /**
+     * Why a Sentinel did not choose a replica.
+     *
+     * @param comparison with the chosen replica; matters only if this one is fit
+     */
+    public record Handicap(ReplicaFitness fitness, ReplicaComparison comparison) {}
+}

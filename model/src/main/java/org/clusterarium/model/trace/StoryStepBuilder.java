@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelNews;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link StoryStep} in the making. */
@@ -12,6 +13,8 @@ final class StoryStepBuilder {
     private @Nullable NodeId subject;
     private @Nullable NodeId actor;
     private @Nullable Fault fault;
+    private @Nullable SentinelNews news;
+    private StoryStep.@Nullable Handicap handicap;
     private int count;
     private int needed;
     private long epoch;
@@ -45,6 +48,16 @@ final class StoryStepBuilder {
         return this;
     }
 
+    StoryStepBuilder news(SentinelNews published) {
+        news = published;
+        return this;
+    }
+
+    StoryStepBuilder handicap(StoryStep.Handicap reason) {
+        handicap = reason;
+        return this;
+    }
+
     StoryStepBuilder count(int reached, int wanted) {
         count = reached;
         needed = wanted;
@@ -69,6 +82,8 @@ final class StoryStepBuilder {
                 Optional.ofNullable(subject),
                 Optional.ofNullable(actor),
                 Optional.ofNullable(fault),
+                Optional.ofNullable(news),
+                Optional.ofNullable(handicap),
                 count,
                 needed,
                 epoch,

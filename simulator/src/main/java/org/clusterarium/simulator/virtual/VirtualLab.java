@@ -3,6 +3,7 @@ package org.clusterarium.simulator.virtual;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -169,6 +170,11 @@ public final class VirtualLab implements Deployment, Lab {
     @Override
     public Optional<SlotGauge> slotGauge() {
         return slotGauge;
+    }
+
+    @Override
+    public OptionalLong seed() {
+        return OptionalLong.of(options.scenario().seed());
     }
 
     /** All that decides what it did and does; between two events only. */

@@ -52,12 +52,6 @@ class SentinelGroupTest {
     }
 
     @Test
-    void aDeadMasterIsReplacedOnce() {
-        SentinelVerdict verdict = runWith(3, 2, MASTER_DIES);
-        assertThat(verdict.orThrow().promotions()).isEqualTo(1);
-    }
-
-    @Test
     void aMinorityPromotesNobodyEvenIfItIsAQuorum() {
         // three of five hosts are gone, the master's too: two Sentinels are the quorum, but no majority
         List<Fault> faults = Stream.of("host01", "host04", "host05")

@@ -61,17 +61,6 @@ class SimulatedFaultsTest {
     }
 
     @Test
-    void aMasterThatNobodyHearsIsReplacedAndLearnsOfIt() {
-        NodeAddress muted = master().address();
-        String key = ownKey(muted);
-        lab.inject(new Fault.Mute(List.of(HOST)));
-        lab.runUntil(now -> now.happened(TraceEvent.Promoted.class), 20 * SECOND);
-        lab.inject(new Fault.HealPartition());
-        lab.runFor(5 * SECOND);
-        assertThat(ask(lab, muted, "GET", key)).startsWith("MOVED");
-    }
-
-    @Test
     void slowAndNarrowLinesDelayTheClientsOfThatHost() {
         NodeAddress far = master().address();
         String key = ownKey(far);

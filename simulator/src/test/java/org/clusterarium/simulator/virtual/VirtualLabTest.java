@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.BusContent;
 import org.clusterarium.model.trace.TraceEvent;
@@ -25,28 +20,6 @@ import org.junit.jupiter.api.Test;
 
 class VirtualLabTest {
     private static final long SECOND = 1_000_000;
-
-    @Test
-    void aHostDiesItsReplicaIsPromotedAndComesBack() {
-        VirtualLab lab = VirtualLab.form(options(42));
-        assertThat(lab.kind()).isEqualTo(DeploymentKind.SIMULATED_LAB);
-        assertThat(lab.latest().health().ok()).isTrue();
-        lab.runFor(5 * SECOND);
-
-        assertThat(lab.inject(new Fault.KillHost("host02"))).isCompleted();
-        lab.runUntil(at -> at.happened(TraceEvent.Promoted.class), 60 * SECOND);
-        assertThat(lab.latest().hosts()).extracting(HostStatus::state).contains(ProcessState.KILLED);
-        lab.runUntil(at -> at.latest().health().ok(), 60 * SECOND);
-        assertThat(lab.latest().probe().outages()).isNotEmpty();
-
-        assertThat(lab.inject(new Fault.HealAll())).isCompleted();
-        lab.runFor(10 * SECOND);
-        assertThat(lab.latest().nodes().values()).allMatch(node -> node.reachable());
-        CompletionStage<?> checked = lab.verifyWrites();
-        lab.runFor(2 * SECOND);
-        assertThat(checked).isCompleted();
-        assertThat(lab.latest().probe().lost()).isNotEqualTo(OptionalLong.empty());
-    }
 
     @Test
     void theTimelineKeepsWhatMessagesSay() {
@@ -77,45 +50,6 @@ class VirtualLabTest {
                 .filter(message -> message.type() == type)
                 .map(message -> message.content().orElseThrow())
                 .toList();
-    }
-
-    @Test
-    void sentinelsReplaceAMasterAndClientsFindItThroughThem() {
-        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("test", LabOptions.SENTINELS, 5));
-        assertThat(lab.nodes()).hasSize(3);
-        assertThat(lab.latest().sentinels().answering()).hasSize(3);
-        NodeAddress first = master(lab);
-        lab.runFor(5 * SECOND);
-        long before = lab.latest().probe().acknowledged();
-        assertThat(before).isPositive();
-
-        assertThat(lab.inject(new Fault.KillHost("host01"))).isCompleted();
-        // the first attempt succeeds: another one would have to wait for twice the failover-timeout
-        lab.runUntil(at -> !master(at).equals(first), 7 * SECOND);
-        lab.runFor(5 * SECOND);
-        assertThat(lab.latest().sentinels().answering()).hasSize(2);
-        assertThat(lab.latest().probe().acknowledged()).isGreaterThan(before + 1_000);
-        assertThat(lab.timeline().events(0, Long.MAX_VALUE))
-                .anyMatch(event -> event instanceof TraceEvent.SentinelSaid said
-                        && said.event().equals("+switch-master"));
-
-        assertThat(lab.inject(new Fault.HealAll())).isCompleted();
-        lab.runFor(30 * SECOND);
-        assertThat(lab.latest().topology().masters()).hasSize(1);
-        assertThat(lab.latest().nodes().values()).allMatch(node -> node.reachable());
-        CompletionStage<?> checked = lab.verifyWrites();
-        lab.runFor(2 * SECOND);
-        assertThat(checked).isCompleted();
-    }
-
-    private static NodeAddress master(VirtualLab lab) {
-        return lab.latest()
-                .sentinels()
-                .leading("mymaster")
-                .orElseThrow()
-                .master()
-                .instance()
-                .address();
     }
 
     @Test

@@ -181,9 +181,7 @@ public final class ChaosViewModel {
                         formatter.outage(outage, Math.max(now, outage.fromMicros())),
                         outage.toMicros().isEmpty()))
                 .toList();
-        List<StorySentence> sentences = moment.timeline()
-                .map(timeline -> formatter.sentences(story, timeline, snapshot, now))
-                .orElse(List.of());
+        List<StorySentence> sentences = formatter.sentences(story, snapshot);
         boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
         return new ChaosReport(
                 sentences, outages, writes(probe), isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");

@@ -3,7 +3,6 @@ package org.clusterarium.views.chaos;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
@@ -19,14 +18,14 @@ import org.clusterarium.views.words.NodeNames;
 /** The sentence about servers outside a cluster: what their Sentinels said last, and whether they can replace the master. */
 final class GroupMoment {
     private final Messages messages;
-    private final SentinelChapter chapter;
+    private final StoryFormatter formatter;
     private final OutlookWords outlooks;
 
     /** @param messages of the bundle {@code Chaos} */
     GroupMoment(Messages messages) {
         this.messages = messages;
         Locale language = messages.locale();
-        chapter = new SentinelChapter(language);
+        formatter = new StoryFormatter(language);
         outlooks = new OutlookWords(language);
     }
 
@@ -58,6 +57,12 @@ final class GroupMoment {
                 .toList();
     }
 
+    private static FailoverStory ofSentinels(FailoverStory story) {
+        return new FailoverStory(
+                story.startMicros(),
+                story.steps().stream().filter(step -> step.news().isPresent()).toList());
+    }
+
     private MomentSentence ofLost(
             ClusterNode master, Timeline timeline, DeploymentSnapshot shown, long nowMicros, NodeNames names) {
         String silent = messages.get("moment.silent", names.of(master.id()), 1);
@@ -66,12 +71,8 @@ final class GroupMoment {
         if (watched.isEmpty()) {
             return new MomentSentence(silent, messages.get("moment.group.alone"));
         }
-        Optional<FailoverStory> story = FailoverStory.latest(timeline, nowMicros);
-        List<StorySentence> said = chapter.sentences(
-                timeline,
-                story.isPresent() ? OptionalLong.of(story.get().startMicros()) : OptionalLong.empty(),
-                nowMicros,
-                names);
+        List<StorySentence> said =
+                formatter.sentences(FailoverStory.latest(timeline, nowMicros).map(GroupMoment::ofSentinels), shown);
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Hindrance.NONE && outlook.hindrance() != Hindrance.UNDER_WAY;
         String now = said.isEmpty() || isHindered ? silent : said.getLast().text() + messages.get("moment.stop");

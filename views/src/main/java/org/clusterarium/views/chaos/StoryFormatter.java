@@ -1,24 +1,27 @@
 package org.clusterarium.views.chaos;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
-import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.chaos.StorySentence.Mood;
+import org.clusterarium.views.sentinel.OutlookWords;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -29,51 +32,44 @@ public final class StoryFormatter {
     /** The same thing about several nodes within this time is one sentence. */
     private static final long ONE_SENTENCE_MICROS = 100_000;
 
+    /** The same for one event of several Sentinels. */
+    private static final long ONE_EVENT_MICROS = 1_000_000;
+
     private static final int MOST_VOTES_TOLD = 5;
     private static final int TIME_COLUMN = 10;
 
     private final Messages messages;
     private final Quantities quantities;
     private final FaultWords faults;
-    private final SentinelChapter sentinels;
+    private final OutlookWords outlooks;
 
     public StoryFormatter(Locale language) {
         messages = Messages.of(StoryFormatter.class, "Chaos", language);
         quantities = new Quantities(language);
         faults = new FaultWords(language);
-        sentinels = new SentinelChapter(language);
+        outlooks = new OutlookWords(language);
     }
 
     /**
-     * What the nodes did and what Sentinels published, in order of time.
+     * The sentences of a story, in order of time; none without a story.
      *
-     * @param story what is known of the last fault at the moment; empty if there was none
-     * @param timeline where Sentinels' messages are looked for
-     * @param snapshot the deployment at the moment
+     * @param snapshot gives the nodes their names
      */
-    public List<StorySentence> sentences(
-            Optional<FailoverStory> story, Timeline timeline, DeploymentSnapshot snapshot, long nowMicros) {
+    public List<StorySentence> sentences(Optional<FailoverStory> story, DeploymentSnapshot snapshot) {
         NodeNames names = NodeNames.of(snapshot);
-        List<StorySentence> sentences =
-                new ArrayList<>(story.map(known -> sentences(known, names)).orElse(List.of()));
-        if (!snapshot.sentinels().isEmpty()) {
-            OptionalLong fault = story.isPresent() ? OptionalLong.of(story.get().startMicros()) : OptionalLong.empty();
-            sentences.addAll(sentinels.sentences(timeline, fault, nowMicros, names));
-            sentences.sort(Comparator.comparingLong(StorySentence::sinceFaultMicros));
-        }
-        return sentences;
-    }
-
-    /** The sentences of the nodes alone, in order of time. */
-    List<StorySentence> sentences(FailoverStory story, NodeNames names) {
+        List<StoryStep> steps = story.map(FailoverStory::steps).orElse(List.of()).stream()
+                // Sentinels publish some events for programs only
+                .filter(step -> step.news()
+                        .filter(news -> !messages.has("news." + news.event()))
+                        .isEmpty())
+                .toList();
         List<StorySentence> sentences = new ArrayList<>();
-        for (List<StoryStep> group : groups(withoutEarlierVotes(story.steps()))) {
+        for (List<StoryStep> group : groups(withoutEarlierVotes(steps))) {
             StoryStep first = group.getFirst();
-            sentences.add(new StorySentence(
-                    first.sinceMicros(),
-                    quantities.seconds(first.sinceMicros()),
-                    text(first, subjects(group, names), names),
-                    mood(first)));
+            String text =
+                    text(first, list(group, StoryStep::actor, names), list(group, StoryStep::subject, names), names);
+            sentences.add(
+                    new StorySentence(first.sinceMicros(), quantities.seconds(first.sinceMicros()), text, mood(first)));
         }
         return sentences;
     }
@@ -168,6 +164,9 @@ public final class StoryFormatter {
     }
 
     private static boolean saysTheSame(StoryStep one, StoryStep other) {
+        if (one.news().isPresent()) {
+            return one.news().equals(other.news()) && other.timeMicros() - one.timeMicros() < ONE_EVENT_MICROS;
+        }
         boolean listsSubjects = switch (one.kind()) {
             case SILENT, ANSWERS, NO_REPLICA, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED -> true;
             default -> false;
@@ -180,15 +179,36 @@ public final class StoryFormatter {
                 && other.timeMicros() - one.timeMicros() <= ONE_SENTENCE_MICROS;
     }
 
-    private static String subjects(List<StoryStep> group, NodeNames names) {
+    private static String list(List<StoryStep> group, Function<StoryStep, Optional<NodeId>> node, NodeNames names) {
         return group.stream()
-                .flatMap(step -> step.subject().stream())
+                .flatMap(step -> node.apply(step).stream())
+                .distinct()
                 .map(names::of)
                 .collect(Collectors.joining(", "));
     }
 
-    private String text(StoryStep step, String subjects, NodeNames names) {
-        String actor = step.actor().map(names::of).orElse("");
+    private String text(SentinelNews news, String sentinels, NodeNames names) {
+        String key = "news." + news.event();
+        String[] vote = news.rest().split(" ");
+        if (news.event().equals("+vote-for-leader") && vote.length == 2 && NodeId.isValid(vote[0])) {
+            return messages.get(key, sentinels, "", names.of(new NodeId(vote[0])), vote[1]);
+        }
+        return messages.get(
+                key,
+                sentinels,
+                news.subject().isEmpty() ? "" : messages.get("type." + news.type()),
+                news.subject().map(names::ofAddress).orElse(""),
+                news.rest().replace("#quorum ", ""),
+                news.subject().map(NodeAddress::hostAndPort).orElse(""));
+    }
+
+    private String reason(StoryStep.Handicap handicap) {
+        return handicap.fitness() == ReplicaFitness.FIT
+                ? messages.get("step.not_chosen." + handicap.comparison().name())
+                : outlooks.unfit(handicap.fitness());
+    }
+
+    private String text(StoryStep step, String actor, String subjects, NodeNames names) {
         String count = quantities.count(step.count());
         String needed = quantities.count(step.needed());
         String epoch = Long.toString(step.epoch());
@@ -214,16 +234,35 @@ public final class StoryFormatter {
             case SYNCHRONISED_FULLY, SYNCHRONISED_PARTIALLY ->
                 messages.get(key, actor, subjects, quantities.millis(step.durationMicros()));
             case ALL_RETURNED -> messages.get(key, count);
+            case SENTINEL_EVENT -> text(step.news().orElseThrow(), actor, names);
+            case TOO_FEW_SENTINELS -> messages.get(key, actor, step.count() - 1, needed);
+            case NOT_CHOSEN ->
+                messages.get(key, subjects, reason(step.handicap().orElseThrow()));
+        };
+    }
+
+    private static Mood mood(String event) {
+        return switch (event) {
+            case "+sdown", "+odown", "+tilt" -> Mood.BAD;
+            case "+switch-master", "+promoted-slave", "-sdown", "-odown", "-tilt" -> Mood.GOOD;
+            default -> event.startsWith("-failover") ? Mood.BAD : Mood.NEUTRAL;
         };
     }
 
     private static Mood mood(StoryStep step) {
         return switch (step.kind()) {
-            case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST -> Mood.BAD;
+            case SENTINEL_EVENT -> mood(step.news().orElseThrow().event());
+            case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
+                Mood.BAD;
             case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED -> Mood.WORRYING;
             case ANSWERS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED -> Mood.GOOD;
-            case REPAIR, VOTE, REPLICA_FOLLOWS, RETURNED_AS_REPLICA, SYNCHRONISED_FULLY, SYNCHRONISED_PARTIALLY ->
-                Mood.NEUTRAL;
+            case REPAIR,
+                    VOTE,
+                    NOT_CHOSEN,
+                    REPLICA_FOLLOWS,
+                    RETURNED_AS_REPLICA,
+                    SYNCHRONISED_FULLY,
+                    SYNCHRONISED_PARTIALLY -> Mood.NEUTRAL;
         };
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.topology.NodeId;
@@ -13,6 +14,9 @@ import org.clusterarium.views.words.Quantities;
 
 /** What an experiment waits for and what it led to: the same words in the window, in handouts and in web pages. Needs no toolkit. */
 public final class ExperimentWords {
+    /** A shorter outage would be told as 0.0 s. The number of refused writes says more. */
+    private static final long SHORTEST_OUTAGE_MICROS = 50_000;
+
     private final Messages texts;
     private final Quantities quantities;
 
@@ -25,12 +29,12 @@ public final class ExperimentWords {
     public List<String> outcome(ExperimentRun.Result result) {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get("happened"));
-        sentences.add(
-                result.outageMicros() == 0
-                        ? texts.get("outage.none")
-                        : texts.get(
-                                (result.isDown() ? "outage.lasts" : "outage") + (result.isEverywhere() ? ".all" : ""),
-                                quantities.roughSeconds(result.outageMicros())));
+        if (result.outageMicros() >= SHORTEST_OUTAGE_MICROS) {
+            String key = (result.isDown() ? "outage.lasts" : "outage") + (result.isEverywhere() ? ".all" : "");
+            sentences.add(texts.get(key, quantities.roughSeconds(result.outageMicros())));
+        } else if (result.refused() == 0) {
+            sentences.add(texts.get("outage.none"));
+        }
         if (result.refused() > 0) {
             sentences.add(texts.get("refused", quantities.count(result.refused())));
         }
@@ -46,6 +50,19 @@ public final class ExperimentWords {
                 ? texts.get("waits.step", run.done() + 1, experiment.steps().size())
                 : run.waitsFor().map(this::waitsFor).orElse("");
         return texts.get("running") + " " + step;
+    }
+
+    /** Clock, seed and ports of a lab, which a teacher needs to repeat a run or to connect to it. */
+    String lab(Lab lab) {
+        String ports = lab.nodes().stream()
+                .map(node -> node.address().port())
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        return lab.seed().isPresent()
+                ? texts.get("lab.virtual", ports, Long.toString(lab.seed().getAsLong()))
+                : texts.get("lab.real", ports);
     }
 
     /** What was done to hosts and the network so far; empty if nothing was. */

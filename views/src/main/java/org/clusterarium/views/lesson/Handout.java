@@ -2,6 +2,7 @@ package org.clusterarium.views.lesson;
 
 import java.util.Base64;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.views.words.Messages;
@@ -15,11 +16,16 @@ final class Handout {
                     + "h2,pre,img,.happened{break-inside:avoid}";
 
     private final Messages texts;
+    private final UnaryOperator<String> addresses;
     private final StringBuilder html = new StringBuilder();
 
-    /** @param texts of the bundle {@code Lesson} */
-    Handout(Messages texts) {
+    /**
+     * @param texts of the bundle {@code Lesson}
+     * @param addresses replaces placeholders with the addresses of the lab
+     */
+    Handout(Messages texts, UnaryOperator<String> addresses) {
         this.texts = texts;
+        this.addresses = addresses;
     }
 
     /** What one page led to. */
@@ -54,7 +60,7 @@ final class Handout {
 
     private void block(Lesson.Block block) {
         switch (block) {
-            case Lesson.Prose prose -> html.append(prose.html());
+            case Lesson.Prose prose -> html.append(prose.with(addresses).html());
             case Lesson.Question question -> {
                 html.append("<ul>\n");
                 for (Lesson.Choice choice : question.choices()) {

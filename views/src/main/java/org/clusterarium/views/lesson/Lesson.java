@@ -2,8 +2,10 @@ package org.clusterarium.views.lesson;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.watch.NewLab;
+import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 
 /**
@@ -39,6 +41,18 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         /** Safe to put into a page: it has no scripts, and loads nothing. */
         public String html() {
             return ProseHtml.of(markdown);
+        }
+
+        /** @param addresses replaces the placeholders of a code block, such as {@code {1.port}}; other text stays */
+        public Prose with(UnaryOperator<String> addresses) {
+            if (!(markdown instanceof FencedCodeBlock code)
+                    || !code.getLiteral().contains("{")) {
+                return this;
+            }
+            FencedCodeBlock filled = new FencedCodeBlock();
+            filled.setInfo(code.getInfo());
+            filled.setLiteral(addresses.apply(code.getLiteral()));
+            return new Prose(filled);
         }
     }
 

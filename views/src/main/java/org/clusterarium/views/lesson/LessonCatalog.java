@@ -10,31 +10,41 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The lessons that come with the application. */
 public final class LessonCatalog {
-    /** In the order in which a course would take them. */
-    public static final List<String> IDS = List.of(
-            "one-command",
-            "by-hand",
-            "restart-everything",
-            "password-later",
-            "grow-and-shrink",
-            "moved-and-ask",
-            "a-host-dies",
-            "how-long",
-            "who-is-right",
-            "false-alarm",
-            "why-three-hosts",
-            "one-gap",
-            "which-replica",
-            "far-away",
-            "came-back-empty",
-            "full-disk",
-            "split-brain",
-            "ask-the-sentinels",
-            "sentinels-vote",
-            "one-sentinel-left");
+    /** Lessons that belong together, in the order in which a course would take them. */
+    public enum Chapter {
+        BUILDING("one-command", "by-hand", "restart-everything", "password-later", "grow-and-shrink", "moved-and-ask"),
+        FAILOVER(
+                "a-host-dies",
+                "how-long",
+                "who-is-right",
+                "false-alarm",
+                "why-three-hosts",
+                "one-gap",
+                "which-replica",
+                "far-away"),
+        DATA("came-back-empty", "full-disk", "split-brain"),
+        SENTINEL("ask-the-sentinels", "sentinels-vote", "one-sentinel-left");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of
+        private final List<String> ids;
+
+        Chapter(String... ids) {
+            this.ids = List.of(ids);
+        }
+
+        public List<String> ids() {
+            return ids;
+        }
+    }
+
+    /** The lessons of all chapters. */
+    public static final List<String> IDS = Stream.of(Chapter.values())
+            .flatMap(chapter -> chapter.ids().stream())
+            .toList();
 
     /** Each is read once: the list of deployments names all of them whenever it changes. */
     private static final Map<String, Lesson> READ = new ConcurrentHashMap<>();

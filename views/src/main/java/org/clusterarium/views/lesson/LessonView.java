@@ -8,6 +8,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -15,23 +17,25 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.SteadyScroll;
 import org.clusterarium.views.lesson.Lesson.Choice;
 import org.clusterarium.views.lesson.Lesson.Page;
 import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.Quantities;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The page of a lesson beside the lab that it is about: text, questions with the answers of the class, and the experiment. */
 public final class LessonView extends VBox {
     private final LessonViewModel viewModel;
     private final Messages texts;
-    private final Quantities quantities;
     private final Label title = new Label();
     private final Label problem = new Label();
+    private final Label lab = new Label();
+    private final Label waited = new Label();
     private final ScrollPane scroll = new ScrollPane();
     private final HBox head;
     private final HBox foot;
@@ -45,7 +49,6 @@ public final class LessonView extends VBox {
     public LessonView(LessonViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
-        quantities = new Quantities(texts.locale());
         setId("lesson");
         getStyleClass().addAll("panel", "lesson");
         getStylesheets()
@@ -61,6 +64,14 @@ public final class LessonView extends VBox {
         close.setAccessibleText(texts.get("close"));
         Hint.explain(close, texts.get("close"));
         close.setOnAction(event -> viewModel.close());
+        lab.getStyleClass().addAll("muted", "small");
+        lab.setWrapText(true);
+        lab.setMinHeight(USE_PREF_SIZE);
+        waited.setId("lesson-waited");
+        waited.getStyleClass().add("lesson-text");
+        waited.setMinWidth(USE_PREF_SIZE);
+        // the page is not made anew for this, or a click on Skip could get lost
+        waited.textProperty().bind(viewModel.waited().map(seconds -> texts.get("waited", seconds)));
         problem.setId("lesson-problem");
         problem.getStyleClass().add("lesson-problem");
         problem.setWrapText(true);
@@ -79,15 +90,16 @@ public final class LessonView extends VBox {
         foot = new HBox(button("again", viewModel::startAgain), gap, back, next);
         foot.getStyleClass().add("lesson-foot");
         head = new HBox(title, close);
-        getChildren().setAll(head, problem, scroll, foot);
+        getChildren().setAll(head, lab, problem, scroll, foot);
         viewModel.setScroll(direction -> SteadyScroll.page(scroll, direction));
         updates = viewModel.news().subscribe(number -> show());
     }
 
     /** For a class the page has all the room; what turns it stands beside its title. */
     public void setPresented(boolean presented) {
-        show(foot, !presented);
-        show(head.getChildren().get(1), !presented);
+        Parts.show(lab, !presented);
+        Parts.show(foot, !presented);
+        Parts.show(head.getChildren().get(1), !presented);
         (presented ? foot : head).getChildren().removeAll(back, next);
         HBox place = presented ? head : foot;
         if (!place.getChildren().contains(back)) {
@@ -104,7 +116,7 @@ public final class LessonView extends VBox {
 
     private void show() {
         problem.setText(viewModel.problem().get());
-        show(problem, !problem.getText().isEmpty());
+        Parts.show(problem, !problem.getText().isEmpty());
         Optional<Lesson> given = viewModel.lesson().get();
         if (given.isEmpty()) {
             return;
@@ -117,6 +129,11 @@ public final class LessonView extends VBox {
             scroll.setVvalue(0);
         }
         title.setText(place);
+        lab.setText(viewModel
+                .lab()
+                .flatMap(Deployment::lab)
+                .map(new ExperimentWords(texts.locale())::lab)
+                .orElse(""));
         back.setDisable(number == 1);
         next.setDisable(number == all);
         boolean isToTry = page.blocks().stream()
@@ -167,7 +184,8 @@ public final class LessonView extends VBox {
 
     private Node view(Lesson.Block block) {
         return switch (block) {
-            case Lesson.Prose prose -> new ProseView(prose.markdown());
+            case Lesson.Prose prose ->
+                new ProseView(prose.with(viewModel::withAddresses).markdown());
             case Lesson.Question question -> question(question);
             case Lesson.Trial trial -> trial(trial.experiment());
         };
@@ -197,18 +215,29 @@ public final class LessonView extends VBox {
             Pill.setTone(vote, choice.isRight() ? Tone.OK : Tone.MUTED);
             vote.setGraphic(new FontIcon(choice.isRight() ? "mdi2c-check-bold" : "mdi2c-close"));
         }
-        HBox row = new HBox(vote);
+        HBox row = new HBox(vote, count(choice, index));
         row.getStyleClass().add("lesson-row");
-        int count = viewModel.votes(choice);
-        // it keeps its room, so that the page does not jump at the first vote
-        Button less = new Button(quantities.count(count));
-        less.getStyleClass().add("lesson-count");
-        less.setMinWidth(USE_PREF_SIZE);
-        less.setVisible(count > 0);
-        Hint.explain(less, texts.get("vote.less"));
-        less.setOnAction(event -> viewModel.vote(choice, -1));
-        row.getChildren().add(less);
         return row;
+    }
+
+    /** A teacher counts the hands of sixty pupils, and types the number. */
+    private TextField count(Choice choice, int index) {
+        int votes = viewModel.votes(choice);
+        TextField count = new TextField(votes == 0 ? "" : Integer.toString(votes));
+        count.setId("lesson-count-" + index);
+        count.getStyleClass().add("lesson-count");
+        count.setMinWidth(USE_PREF_SIZE);
+        count.setTextFormatter(
+                new TextFormatter<>(change -> change.getControlNewText().matches("[0-9]{0,3}") ? change : null));
+        count.setAccessibleText(texts.get("vote.count"));
+        Hint.explain(count, texts.get("vote.count"));
+        count.textProperty()
+                .subscribe((before, typed) -> viewModel.count(choice, typed.isEmpty() ? 0 : Integer.parseInt(typed)));
+        count.setOnAction(event -> {
+            requestFocus();
+            show();
+        });
+        return count;
     }
 
     private VBox trial(Experiment experiment) {
@@ -253,7 +282,7 @@ public final class LessonView extends VBox {
         Label label = line(new ExperimentWords(texts.locale()).waiting(experiment, run, viewModel.isAsking()));
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
-        HBox row = new HBox(label, button("skip", () -> viewModel.skip(experiment)));
+        HBox row = new HBox(label, waited, button("skip", () -> viewModel.skip(experiment)));
         row.getStyleClass().add("lesson-row");
         return row;
     }
@@ -271,10 +300,5 @@ public final class LessonView extends VBox {
         button.setMinWidth(USE_PREF_SIZE);
         button.setOnAction(event -> action.run());
         return button;
-    }
-
-    private static void show(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
     }
 }

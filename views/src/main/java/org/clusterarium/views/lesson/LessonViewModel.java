@@ -47,6 +47,7 @@ public final class LessonViewModel {
     /** Grows whenever there is something else to show. */
     private final IntegerProperty news = new SimpleIntegerProperty();
 
+    private final IntegerProperty waited = new SimpleIntegerProperty();
     private final Map<Choice, Integer> votes = new IdentityHashMap<>();
     private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
     private Optional<Deployment> lab = Optional.empty();
@@ -85,6 +86,11 @@ public final class LessonViewModel {
 
     ReadOnlyIntegerProperty news() {
         return news;
+    }
+
+    /** For how many seconds of the lab's time the experiment of the page has been at its step. */
+    ReadOnlyIntegerProperty waited() {
+        return waited;
     }
 
     /** The page that is shown; only while a lesson is given. */
@@ -220,10 +226,15 @@ public final class LessonViewModel {
         return votes.getOrDefault(choice, 0);
     }
 
-    /** @param more 1, or -1 to take an answer back */
+    /** @param more votes to add; negative to take some back */
     public void vote(Choice choice, int more) {
         votes.put(choice, Math.max(0, votes(choice) + more));
         changed();
+    }
+
+    /** The number of votes that the teacher is typing. The page is not made anew, so that the field keeps the focus. */
+    void count(Choice choice, int all) {
+        votes.put(choice, all);
     }
 
     /** Whether the right answer may be shown: after the experiment, or after the first answer where there is none. */
@@ -273,6 +284,17 @@ public final class LessonViewModel {
                 .toList();
     }
 
+    /** A text with the addresses of the lab in place of its placeholders, as soon as they are known. */
+    String withAddresses(String text) {
+        return lab.map(own -> NodeReferences.preview(text, own, Optional.empty()))
+                .orElse(text);
+    }
+
+    /** The lab of the lesson; empty while it starts. */
+    Optional<Deployment> lab() {
+        return lab;
+    }
+
     /** What an experiment has led to so far; empty before it begins. */
     public Optional<ExperimentRun.Result> result(Experiment experiment) {
         return Optional.ofNullable(runs.get(experiment)).map(ExperimentDriver::result);
@@ -294,7 +316,7 @@ public final class LessonViewModel {
                         .ifPresent(made -> outcomes.add(new Handout.Outcome(
                                 one, made.result(), made.run().typed())));
             }
-            return new Handout(texts).write(given, outcomes, picture);
+            return new Handout(texts, this::withAddresses).write(given, outcomes, picture);
         });
     }
 
@@ -364,10 +386,11 @@ public final class LessonViewModel {
         }
         restMicros = LOOK_MICROS;
         // the addresses of Sentinels are known later than the lab
-        List<String> commands = lesson.get()
+        List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
+        lesson.get()
                 .flatMap(given -> current().experiment())
                 .map(this::commands)
-                .orElse(List.of());
+                .ifPresent(commands::addAll);
         if (!commands.equals(previewed)) {
             previewed = commands;
             changed();
@@ -377,6 +400,12 @@ public final class LessonViewModel {
                 changed();
             }
         }
+        long now = lab.get().nowMicros();
+        waited.set(lesson.get()
+                .flatMap(given -> current().experiment())
+                .flatMap(this::run)
+                .map(run -> run.waitedSeconds(now))
+                .orElse(0));
     }
 
     private void changed() {

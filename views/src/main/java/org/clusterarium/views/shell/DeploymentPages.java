@@ -11,6 +11,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
@@ -200,7 +201,10 @@ final class DeploymentPages {
     private static Content whatIf(Context of) {
         SimulatingViewModel.WhatIf model = of.window().simulating().whatIf(of.language());
         WhatIfView view = new WhatIfView(model.losses(), model.durations(), of.texts(WhatIfView.class, "WhatIf"));
-        return new Content(SteadyScroll.of(scrolling(view)), view::pulse, view::dispose);
+        // the letters of a presentation are larger, and push the forecast out of sight
+        Subscription presented =
+                of.window().presenting().subscribe(() -> of.window().onWindowThread(view::revealForecast));
+        return new Content(SteadyScroll.of(scrolling(view)), view::pulse, presented.and(view::dispose)::unsubscribe);
     }
 
     private static Content events(Context of) {

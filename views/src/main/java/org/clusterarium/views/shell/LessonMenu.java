@@ -3,27 +3,52 @@ package org.clusterarium.views.shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
+import org.clusterarium.views.lesson.LessonCatalog.Chapter;
 import org.clusterarium.views.words.Messages;
 
-/**
- * Lessons that can be given: those that come with the application, and the teacher's own.
- *
- * @param entry key of the text for one: in the menu of lessons it need not say that it is a lesson
- */
-record LessonMenu(WindowViewModel window, Messages messages, String entry) {
-    /** Empty where no labs can be started. */
+/** Lessons that can be given: those that come with the application, and the teacher's own. There are none where no labs can be started. */
+record LessonMenu(WindowViewModel window, Messages messages) {
+
+    /** For keys and the command palette. */
     List<WindowAction> actions() {
-        if (window.labs().get().isEmpty()) {
-            return List.of();
-        }
+        return window.labs().get().isEmpty()
+                ? List.of()
+                : Stream.concat(general(), LessonCatalog.IDS.stream().map(id -> action(id, "action.lesson")))
+                        .toList();
+    }
+
+    /** By chapter, because all lessons in one menu are higher than a projector's screen. */
+    List<MenuItem> items() {
+        return window.labs().get().isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(Chapter.values()).map(this::menu),
+                                general().map(LessonMenu::item))
+                        .toList();
+    }
+
+    private MenuItem menu(Chapter chapter) {
+        Menu menu = new Menu(messages.get("picker.chapter." + chapter.name()));
+        chapter.ids().forEach(id -> menu.getItems().add(item(action(id, "picker.lesson"))));
+        return menu;
+    }
+
+    private static MenuItem item(WindowAction action) {
+        MenuItem item = new MenuItem(action.name());
+        item.setMnemonicParsing(false);
+        item.setOnAction(event -> action.run().run());
+        return item;
+    }
+
+    private Stream<WindowAction> general() {
         Stream<WindowAction> own = window.files(FileAction.OPEN_LESSON).get().stream()
                 .map(open -> action("openLesson", messages.get("action.openLesson"), open));
-        return Stream.of(given(), own, LessonCatalog.IDS.stream().map(this::action))
-                .flatMap(actions -> actions)
-                .toList();
+        return Stream.concat(given(), own);
     }
 
     /** What can be done with the lesson that is given; the keys are those of a presenter. */
@@ -62,7 +87,8 @@ record LessonMenu(WindowViewModel window, Messages messages, String entry) {
                 run);
     }
 
-    private WindowAction action(String id) {
+    /** @param entry key of its text */
+    private WindowAction action(String id, String entry) {
         Lesson lesson = LessonCatalog.lesson(id, messages.locale());
         return action(
                 "lesson." + id,

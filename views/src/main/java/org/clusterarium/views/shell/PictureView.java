@@ -93,6 +93,7 @@ final class PictureView extends StackPane {
 
     private boolean isOverview;
     private boolean isAboutSlots;
+    private boolean isWhatIf;
     private final List<Subscription> subscriptions = new ArrayList<>();
 
     PictureView(WindowViewModel window, LabControl lab, Locale language) {
@@ -139,6 +140,7 @@ final class PictureView extends StackPane {
         getChildren().setAll(room);
         heightProperty().subscribe(height -> answer.setBrief(height.doubleValue() < LOW_BELOW_EM * window.em()));
         subscriptions.add(window.presenting().subscribe(this::present));
+        subscriptions.add(window.lesson().isBeside().subscribe(this::arrangeColumn));
         subscriptions.add(
                 window.moment().snapshot().map(now -> now.topology().shape()).subscribe(shape -> arrange()));
         subscriptions.add(
@@ -153,6 +155,10 @@ final class PictureView extends StackPane {
             sheet.getChildren().addFirst(answer);
         }
         arrange();
+        arrangeColumn();
+    }
+
+    private void arrangeColumn() {
         showSidePanel(window.sidePanelShown().get());
     }
 
@@ -163,7 +169,9 @@ final class PictureView extends StackPane {
     void arrangeFor(String page) {
         isOverview = page.equals("state");
         isAboutSlots = page.equals("slotmap");
+        isWhatIf = page.equals("whatif");
         arrange();
+        arrangeColumn();
         if (centre.getItems().contains(slotMap)) {
             Dividers.put(centre, window.split(nameOf(centre, "centre"), slotMapFrom()));
         }
@@ -343,7 +351,9 @@ final class PictureView extends StackPane {
     }
 
     void showSidePanel(boolean shown) {
-        show(upper, column, shown && !window.presenting().get(), "upper", SIDE_FROM);
+        // a forecast is worth showing to a class, unless a lesson needs the room
+        boolean isForClass = isWhatIf && !window.lesson().isBeside().get();
+        show(upper, column, shown && (isForClass || !window.presenting().get()), "upper", SIDE_FROM);
     }
 
     /** Shows the last part of a split pane, where its divider was, or gives its room to the others. */

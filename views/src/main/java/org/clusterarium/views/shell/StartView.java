@@ -52,8 +52,7 @@ final class StartView extends StackPane {
             add(card, "connect", new Button(), dialogs::openNew);
         });
         window.program().get().ifPresent(program -> add(card, "lab", new Button(), program.startLab()));
-        List<MenuItem> lessons = new LessonMenu(window, messages, "picker.lesson")
-                .actions().stream().map(StartView::item).toList();
+        List<MenuItem> lessons = new LessonMenu(window, messages).items();
         if (!lessons.isEmpty()) {
             MenuButton menu = new MenuButton("", null, lessons.toArray(MenuItem[]::new));
             add(card, "lesson", menu, menu::show);
@@ -76,12 +75,5 @@ final class StartView extends StackPane {
         button.setMinHeight(USE_PREF_SIZE);
         button.setOnAction(event -> run.run());
         return button;
-    }
-
-    private static MenuItem item(WindowAction action) {
-        MenuItem item = new MenuItem(action.name());
-        item.setMnemonicParsing(false);
-        item.setOnAction(event -> action.run().run());
-        return item;
     }
 }

@@ -261,10 +261,7 @@ final class TopBarView extends HBox {
                     messages.get("action.simulate"),
                     () -> window.start(NewLab.Kind.CLUSTER.usual().simulated())));
         }
-        submenu(
-                        "lessons",
-                        new LessonMenu(window, messages, "picker.lesson").actions(),
-                        lesson -> item(lesson.name(), lesson.run()))
+        submenu("lessons", new LessonMenu(window, messages).items(), item -> item)
                 .ifPresent(items::add);
         window.files(FileAction.OPEN_RECORDING)
                 .get()

@@ -75,7 +75,7 @@ final class WindowActions {
         addLooks();
         registry.addAll(this::program);
         registry.addAll(this::deployments);
-        registry.addAll(new LessonMenu(window, messages, "action.lesson")::actions);
+        registry.addAll(new LessonMenu(window, messages)::actions);
         return registry;
     }
 

@@ -86,6 +86,13 @@ final class ForecastView extends VBox {
         subscriptions.add(viewModel.answers().subscribe(this::showAnswers));
     }
 
+    /** Scrolls to the answer, if there is one. */
+    void revealAnswer() {
+        if (answer.isVisible()) {
+            SteadyScroll.toTop(answer);
+        }
+    }
+
     void dispose() {
         subscriptions.forEach(Subscription::unsubscribe);
     }

@@ -89,6 +89,11 @@ public final class WhatIfView extends VBox {
         duration.dispose();
     }
 
+    /** Scrolls to the forecast, if there is one. */
+    public void revealForecast() {
+        duration.revealAnswer();
+    }
+
     /** Called once per frame while the page is shown. */
     public void pulse(long elapsedWallMicros) {
         viewModel.pulse(elapsedWallMicros);

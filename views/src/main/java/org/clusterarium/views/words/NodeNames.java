@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
@@ -24,10 +25,12 @@ public final class NodeNames {
 
     private final Map<NodeId, String> names;
     private final Optional<String> onlyHost;
+    private final DeploymentSnapshot snapshot;
 
-    private NodeNames(Map<NodeId, String> names, Optional<String> onlyHost) {
+    private NodeNames(Map<NodeId, String> names, DeploymentSnapshot snapshot) {
         this.names = names;
-        this.onlyHost = onlyHost;
+        this.snapshot = snapshot;
+        onlyHost = onlyHost(snapshot);
     }
 
     /** Names of all nodes of a snapshot. */
@@ -48,7 +51,7 @@ public final class NodeNames {
                 .addresses()
                 .forEach((id, address) ->
                         names.computeIfAbsent(id, unseen -> of(onlyHost, hostName(snapshot, address), address)));
-        return new NodeNames(names, onlyHost);
+        return new NodeNames(names, snapshot);
     }
 
     /** The address of the host if there is just one and it has no other name. */
@@ -62,12 +65,17 @@ public final class NodeNames {
     public NodeNames with(Map<NodeId, NodeAddress> others) {
         Map<NodeId, String> all = new LinkedHashMap<>(names);
         others.forEach((id, address) -> all.computeIfAbsent(id, unseen -> at(address)));
-        return new NodeNames(all, onlyHost);
+        return new NodeNames(all, snapshot);
     }
 
     /** What a node at this address would be called. */
     public String at(NodeAddress address) {
         return of(onlyHost, address.host(), address);
+    }
+
+    /** The name of the server or Sentinel at this address. */
+    public String ofAddress(NodeAddress address) {
+        return names.getOrDefault(AddressId.of(address), of(onlyHost, hostName(snapshot, address), address));
     }
 
     private static String of(Optional<String> onlyHost, String hostName, NodeAddress address) {

@@ -23,7 +23,6 @@ import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.sentinel.SampleSentinels;
-import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
 
 class ChaosViewModelTest {
@@ -190,7 +189,7 @@ class ChaosViewModelTest {
 
         StoryFormatter formatter = new StoryFormatter(Locale.SIMPLIFIED_CHINESE);
         DeploymentSnapshot snapshot = sample.timeline().snapshotAt(SampleDeployment.BOOT - 1);
-        String text = formatter.asText(story, formatter.sentences(story, NodeNames.of(snapshot)), snapshot);
+        String text = formatter.asText(story, formatter.sentences(Optional.of(story), snapshot), snapshot);
 
         assertThat(text).startsWith("    0.00 s  host02").contains("5.87 s", "01:6382", "16,384", "5461–10922");
     }

@@ -7,11 +7,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.ReplicaComparison;
+import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.SampleDeployment;
-import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,12 +30,14 @@ class StoryFormatterTest {
                         Optional.of(SampleDeployment.HOST01_6381),
                         Optional.of(SampleDeployment.HOST02_6381),
                         Optional.of(new Fault.KillHost("host01")),
+                        Optional.of(SentinelNews.of("+sdown", "master shop 10.0.0.1 6379")),
+                        Optional.of(new StoryStep.Handicap(ReplicaFitness.FIT, ReplicaComparison.DATA)),
                         count,
                         2,
                         7,
                         1_000);
                 FailoverStory story = new FailoverStory(0, List.of(step));
-                assertThat(new StoryFormatter(language).sentences(story, NodeNames.of(DeploymentSnapshot.EMPTY)))
+                assertThat(new StoryFormatter(language).sentences(Optional.of(story), DeploymentSnapshot.EMPTY))
                         .singleElement()
                         .satisfies(sentence ->
                                 assertThat(sentence.text()).isNotBlank().doesNotContain("{", "step."));

@@ -83,25 +83,6 @@ class OneTruthTest {
     }
 
     @Test
-    void theSentenceAboutSentinelsFollowsTheFailoverAsWell() {
-        VirtualLab watched = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
-        assertThat(sentence(watched)).isEqualTo("01:6379 is the master.");
-
-        watched.inject(new Fault.KillHost("host01"));
-        watched.runFor(SECOND);
-        assertThat(sentence(watched)).startsWith("01:6379 does not answer.");
-        watched.runFor(30 * SECOND);
-        assertThat(sentence(watched)).matches("0[23]:6379 is the master\\. 01:6379 does not answer\\.");
-
-        watched.inject(new Fault.BootHost("host01"));
-        watched.runFor(30 * SECOND);
-        watched.inject(new Fault.KillHost("host02"));
-        watched.inject(new Fault.KillHost("host03"));
-        watched.runFor(30 * SECOND);
-        assertThat(sentence(watched)).contains("but only 1 reaches the others.");
-    }
-
-    @Test
     void aHostWhoseSentinelAnswersIsNotDeadAndTheClientFollowsTheFailover() {
         VirtualLab watched = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
         LabNode master = watched.nodes().getFirst();
@@ -119,12 +100,6 @@ class OneTruthTest {
         assertThat(watched.latest().probe().targets())
                 .singleElement()
                 .matches(target -> target.acknowledges() && !target.address().equals(address));
-    }
-
-    private static String sentence(VirtualLab lab) {
-        return new MomentWriter(Locale.ENGLISH)
-                .write(lab.timeline(), lab.nowMicros())
-                .whole();
     }
 
     private void inject(Fault fault, long seconds) {

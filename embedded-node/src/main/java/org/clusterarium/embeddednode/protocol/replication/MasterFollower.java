@@ -101,9 +101,15 @@ final class MasterFollower {
         return nowMillis() - sinceMillis > config().get(Directives.REPL_TIMEOUT) * 1000;
     }
 
+    /** Names the master of the configuration file. The node is a replica from now on, though it connects later. */
+    void configure(String newHost, int newPort) {
+        host = newHost;
+        port = newPort;
+    }
+
     /** Begins to follow a master, or another one; connects at once ({@code replicationSetMaster}). */
     void follow(String newHost, int newPort) {
-        boolean wasMaster = host == null;
+        boolean wasMaster = host == null || linksOpened == 0;
         closeLink();
         host = newHost;
         port = newPort;

@@ -33,6 +33,11 @@ public final class ReplicationCore implements ReplicationService {
         this.follower = new MasterFollower(node, history, replicas, failover);
         this.waiting = new WaitingClients(node, replicas);
         this.report = new ReplicationReport(node, history, replicas, follower, failover);
+        String configured = node.config().get(Directives.REPLICAOF).trim();
+        if (!configured.isEmpty()) {
+            String[] hostAndPort = configured.split("\\s+");
+            follower.configure(hostAndPort[0], Integer.parseInt(hostAndPort[1]));
+        }
     }
 
     @Override
@@ -145,10 +150,9 @@ public final class ReplicationCore implements ReplicationService {
     }
 
     private void start() {
-        String configured = node.config().get(Directives.REPLICAOF);
-        if (!started && node.cluster() == null && !configured.isEmpty()) {
-            String[] hostAndPort = configured.trim().split("\\s+");
-            follower.follow(hostAndPort[0], Integer.parseInt(hostAndPort[1]));
+        String host = follower.host();
+        if (!started && host != null) {
+            follower.follow(host, follower.port());
         }
         started = true;
     }
