@@ -2,9 +2,11 @@ package org.clusterarium.app.window;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,7 @@ import org.clusterarium.app.servers.lab.SimulatedSession;
 import org.clusterarium.app.servers.lab.TwinMaker;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
@@ -139,14 +142,24 @@ final class OwnSimulations implements Simulations {
     }
 
     private static Scenario copyOf(Deployment shown, DeploymentSnapshot moment) {
+        Map<NodeId, Map<String, String>> assumed = new HashMap<>();
+        shown.lab()
+                .map(Lab::timeoutMillis)
+                .orElse(OptionalLong.empty())
+                .ifPresent(millis -> moment.nodes()
+                        .keySet()
+                        .forEach(node -> assumed.put(node, Map.of(Twin.NODE_TIMEOUT, Long.toString(millis)))));
         Map<NodeId, Map<String, String>> configuration = shown.operations()
+                // the nodes of a paused simulation do not answer
+                .filter(work ->
+                        shown.clock().filter(clock -> clock.speed() == 0).isEmpty())
                 .map(work -> work.survey(Set.of())
                         .thenApply(survey -> survey.observation().configuration())
                         .exceptionally(nobody -> Map.of())
                         .toCompletableFuture()
-                        .completeOnTimeout(Map.of(), SURVEY_SECONDS, TimeUnit.SECONDS)
+                        .completeOnTimeout(assumed, SURVEY_SECONDS, TimeUnit.SECONDS)
                         .join())
-                .orElse(Map.of());
+                .orElse(assumed);
         return TwinMaker.of(moment, configuration, TwinMaker.roundTrips(shown.commandLog()));
     }
 

@@ -36,6 +36,21 @@ class OwnLabsTest {
     }
 
     @Test
+    void theCopyOfAPausedSimulationHasItsNodeTimeout() {
+        try (OwnLabs labs = new OwnLabs(window)) {
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 0, 0, 2_000, 7));
+            Eventually.isTrue("the simulation is shown", this::isShown);
+            Deployment original = window.deployments().getFirst();
+            original.clock().orElseThrow().run(0);
+
+            Deployment copy =
+                    labs.simulations().copy(original).toCompletableFuture().join();
+
+            assertThat(copy.lab().orElseThrow().timeoutMillis()).hasValue(2_000);
+        }
+    }
+
+    @Test
     void theNamesOfSimulationsAndOfTheirCopiesFollowTheLanguageOfTheWindow() {
         try (OwnLabs labs = new OwnLabs(window)) {
             labs.start(new NewLab(NewLab.Kind.SENTINELS, true, 1, 1, 1, 1, 5_000, 7));

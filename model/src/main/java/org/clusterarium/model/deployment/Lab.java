@@ -35,6 +35,11 @@ public interface Lab {
         return OptionalLong.empty();
     }
 
+    /** The {@code cluster-node-timeout} that a simulation began with, in milliseconds. Its nodes cannot be asked while it is paused. */
+    default OptionalLong timeoutMillis() {
+        return OptionalLong.empty();
+    }
+
     /** What is at an address, seen from a lab. */
     enum Reach {
         /** A running node of the lab. Before the border is closed, any server. */

@@ -3,8 +3,8 @@ package org.clusterarium.model.trace;
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.SentinelNews;
 
 /**

@@ -30,6 +30,7 @@ import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.Twin;
 
 /**
  * A lab in virtual time: the real node core, watched by the same reader and assembler as a lab on real sockets. {@link #runFor} and
@@ -175,6 +176,18 @@ public final class VirtualLab implements Deployment, Lab {
     @Override
     public OptionalLong seed() {
         return OptionalLong.of(options.scenario().seed());
+    }
+
+    @Override
+    public OptionalLong timeoutMillis() {
+        long millis = options.scenario().stage().timeoutMillis();
+        for (Scenario.Moment moment : options.scenario().moments()) {
+            if (moment.happening() instanceof Happening.Configured setting
+                    && setting.name().equals(Twin.NODE_TIMEOUT)) {
+                millis = Long.parseLong(setting.value());
+            }
+        }
+        return OptionalLong.of(millis);
     }
 
     /** All that decides what it did and does; between two events only. */

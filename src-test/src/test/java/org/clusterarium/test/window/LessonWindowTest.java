@@ -1,8 +1,11 @@
 package org.clusterarium.test.window;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TextField;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.test.server.Await;
 import org.junit.jupiter.api.Tag;
@@ -25,10 +28,14 @@ class LessonWindowTest {
             });
             window.press("lesson.a-host-dies");
             window.awaitText("lesson", "Six servers on three hosts");
+            window.awaitText("lesson", "Simulation · ports: 7000, 7001 · seed: 11");
             window.click("lesson-next");
+            window.type("lesson-count-1", "38");
             window.click("lesson-answer-1");
             window.click("lesson-answer-0");
             window.click("lesson-answer-1");
+            String votes = window.get(((TextField) window.node("lesson-count-1"))::getText);
+            assertThat(votes).isEqualTo("40");
             window.picture("lesson-asked");
             window.click("lesson-begin");
             window.press("speed.fastest");

@@ -226,6 +226,7 @@ public final class LessonView extends VBox {
         TextField count = new TextField(votes == 0 ? "" : Integer.toString(votes));
         count.setId("lesson-count-" + index);
         count.getStyleClass().add("lesson-count");
+        count.setPromptText("0");
         count.setMinWidth(USE_PREF_SIZE);
         count.setTextFormatter(
                 new TextFormatter<>(change -> change.getControlNewText().matches("[0-9]{0,3}") ? change : null));

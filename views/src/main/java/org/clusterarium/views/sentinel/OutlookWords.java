@@ -4,11 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaFitness;
-import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
-import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.views.words.Messages;
 
 /** Whether Sentinels would replace a master, in words, for the window and for the command line. Needs no toolkit. */
@@ -42,18 +39,6 @@ public final class OutlookWords {
     private String heirs(List<NodeAddress> heirs) {
         String names = heirs.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
         return texts.get(heirs.size() > 1 ? "heirs" : "heir", names);
-    }
-
-    /** Why another replica was chosen, in a sentence without a full stop. */
-    public String passedOver(ReplicaReport other, ReplicaReport chosen, MasterReport master) {
-        ReplicaFitness fitness = ReplicaFitness.of(other, master);
-        return texts.get(
-                "passedOver",
-                other.instance().address().hostAndPort(),
-                fitness == ReplicaFitness.FIT
-                        ? texts.get("passedOver."
-                                + ReplicaComparison.of(chosen, other).name())
-                        : unfit(fitness));
     }
 
     /** Why a replica could not take over, without a full stop. */

@@ -30,6 +30,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public final class SentinelView extends VBox {
     private final SentinelViewModel viewModel;
     private final Messages texts;
+    private final ScrollPane scroll = new ScrollPane();
     private final VBox cards = new VBox();
     private final Label problem = wrapped("");
     private final Subscription updates;
@@ -46,7 +47,7 @@ public final class SentinelView extends VBox {
         problem.setId("sentinel-problem");
         VBox content = new VBox(problem, cards);
         content.getStyleClass().add("sentinel-cards");
-        ScrollPane scroll = new ScrollPane(content);
+        scroll.setContent(content);
         scroll.getStyleClass().add("bare-scroll");
         scroll.setFitToWidth(true);
         Panel panel = new Panel(texts.get("title"), scroll);
@@ -78,6 +79,8 @@ public final class SentinelView extends VBox {
         Pill.setTone(verdict, master.tone());
         HBox.setHgrow(verdict, Priority.ALWAYS);
         HBox head = new HBox(name, verdict);
+        // the table below may be wider than the panel; the sentence must not be
+        head.maxWidthProperty().bind(scroll.viewportBoundsProperty().map(room -> room.getWidth()));
         head.getStyleClass().add("sentinel-head");
         FlowPane actions = new FlowPane(
                 button("failOver", "mdi2s-swap-horizontal", () -> viewModel.failOver(master.name())),

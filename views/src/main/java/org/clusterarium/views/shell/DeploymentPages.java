@@ -203,7 +203,7 @@ final class DeploymentPages {
         WhatIfView view = new WhatIfView(model.losses(), model.durations(), of.texts(WhatIfView.class, "WhatIf"));
         // the letters of a presentation are larger, and push the forecast out of sight
         Subscription presented =
-                of.window().presenting().subscribe(() -> of.window().onWindowThread(view::revealForecast));
+                of.window().presenting().subscribe(any -> of.window().onWindowThread(view::revealForecast));
         return new Content(SteadyScroll.of(scrolling(view)), view::pulse, presented.and(view::dispose)::unsubscribe);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -18,6 +19,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -175,7 +177,12 @@ public final class WhatIfViewModel {
         hosts.clear();
         nodes.clear();
         fullCoverage.set(true);
-        timeoutMillis.set(DEFAULT_TIMEOUT_MILLIS);
+        timeoutMillis.set((int) moment.deployment()
+                .get()
+                .flatMap(Deployment::lab)
+                .map(Lab::timeoutMillis)
+                .orElse(OptionalLong.empty())
+                .orElse(DEFAULT_TIMEOUT_MILLIS));
         knowledge.set(Knowledge.ASSUMED);
         restMicros = 0;
         compute();

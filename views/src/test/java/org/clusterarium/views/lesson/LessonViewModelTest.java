@@ -95,6 +95,10 @@ class LessonViewModelTest {
         assertThat(sample.injected()).containsExactly(new Fault.KillHost("host02"));
         assertThat(lesson.isRevealed()).isFalse();
 
+        sample.setNow(SampleDeployment.KILL + 1_500_000);
+        lesson.pulse(1_000_000);
+        assertThat(lesson.waited().get()).isEqualTo(2);
+
         sample.setNow(SampleDeployment.END);
         lesson.pulse(1_000_000);
         lesson.pulse(1_000_000);
