@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
@@ -66,9 +67,9 @@ final class Comparison implements AutoCloseable {
 
     Comparison(Direction run) {
         this.run = run;
-        this.progress = run.progress();
-        this.source = new Links(run.from(), "DUMP");
-        this.target = new Links(run.to(), "DUMP");
+        this.progress = run.progress;
+        this.source = new Links(run.from, "DUMP");
+        this.target = new Links(run.to, "DUMP");
     }
 
     void start() {
@@ -115,7 +116,7 @@ final class Comparison implements AutoCloseable {
         while (!isClosed && failure.isEmpty()) {
             started = doubts.get();
             try {
-                boolean isScanning = run.streams().isScanning();
+                boolean isScanning = run.streams.isScanning();
                 if ((cleared != started || isScanning) && run.isReadyToCompare()) {
                     pass();
                     cleared = started;
@@ -141,28 +142,27 @@ final class Comparison implements AutoCloseable {
     }
 
     private void pass() {
-        Layout from = run.from().complete();
-        Layout to = run.to().complete();
+        Layout from = run.from.complete();
+        Layout to = run.to.complete();
         awaitTarget();
         progress.comparedKeys.set(0);
         unequal.clear();
         changes = 0;
-        if (run.streams().isScanning()
-                && (cleared > 0 || !run.values().accepted().contains(Kind.TARGET_NOT_EMPTY))) {
+        if (run.streams.isScanning() && (cleared > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
         }
         for (NodeAddress master : from.addresses()) {
             source.scan(
                     master,
                     keys -> portions(keys.stream()
-                                    .filter(key -> run.values().has(key.database()))
+                                    .filter(key -> run.values.has(key.database()))
                                     .toList())
                             .forEach(portion -> paced(portion, this::compare)));
         }
         for (NodeAddress master : to.addresses()) {
             target.scan(
                     master,
-                    keys -> paced(keys.stream().filter(run.values()::isInSource).toList(), this::findExtra));
+                    keys -> paced(keys.stream().filter(run.values::isInSource).toList(), this::findExtra));
         }
         confirm();
         lastChanges = changes;
@@ -173,26 +173,21 @@ final class Comparison implements AutoCloseable {
         to.addresses()
                 .forEach(master -> target.scan(
                         master,
-                        keys -> keys.stream().filter(run.values()::isInSource).forEach(key -> copied[key.slot()]++)));
+                        keys -> keys.stream().filter(run.values::isInSource).forEach(key -> copied[key.slot()]++)));
         for (Layout.Master master : from.masters()) {
-            long keys = source.info(master.address(), "keyspace").keysByDatabase().values().stream()
-                    .mapToLong(Long::longValue)
-                    .sum();
-            run.values()
-                    .requireNoLoss(
-                            master.address().hostAndPort(),
-                            keys,
-                            master.slots().stream()
-                                    .mapToLong(slot -> copied[slot])
-                                    .sum());
+            long keys = source.info(master.address(), "keyspace").keys();
+            run.values.requireNoLoss(
+                    master.address().hostAndPort(),
+                    keys,
+                    master.slots().stream().mapToLong(slot -> copied[slot]).sum());
         }
     }
 
     /** The target tells the sizes if it can, to spare the source. */
     private List<List<Key>> portions(List<Key> keys) {
-        return run.streams().isScanning()
-                ? KeyValue.portions(source, run.from().last(), keys)
-                : KeyValue.portions(target, run.to().last(), keys);
+        return run.streams.isScanning()
+                ? KeyValue.portions(source, run.from.last(), keys)
+                : KeyValue.portions(target, run.to.last(), keys);
     }
 
     private void paced(List<Key> keys, Consumer<List<Key>> check) {
@@ -215,8 +210,8 @@ final class Comparison implements AutoCloseable {
     }
 
     private void compare(List<Key> keys) {
-        Map<Key, KeyValue> original = read(source, run.from(), keys);
-        Map<Key, KeyValue> copy = read(target, run.to(), keys);
+        Map<Key, KeyValue> original = read(source, run.from, keys);
+        Map<Key, KeyValue> copy = read(target, run.to, keys);
         for (Key key : keys) {
             if (!original.containsKey(key)
                     || !copy.containsKey(key)
@@ -237,7 +232,7 @@ final class Comparison implements AutoCloseable {
     }
 
     private void findExtra(List<Key> keys) {
-        Map<Key, NodeReply> found = source.about(run.from().last(), keys, "EXISTS");
+        Map<Key, NodeReply> found = source.about(run.from.last(), keys, key -> NodeCommand.of("EXISTS", key));
         keys.stream()
                 .filter(key -> !new NodeReply.Whole(1).equals(found.get(key)))
                 .forEach(unequal::add);
@@ -246,14 +241,11 @@ final class Comparison implements AutoCloseable {
     private Optional<Difference.Kind> difference(KeyValue original, KeyValue copy) {
         if (original.payload().isEmpty() || copy.payload().isEmpty()) {
             return original.payload().isEmpty()
-                    ? copy.payload()
-                            .filter(value -> !run.values().mayLack(value))
-                            .map(any -> Difference.Kind.EXTRA)
+                    ? copy.payload().filter(value -> !run.values.mayLack(value)).map(any -> Difference.Kind.EXTRA)
                     : original.payload()
-                            .filter(value -> !run.values().mayLack(value))
+                            .filter(value -> !run.values.mayLack(value))
                             .map(any -> Difference.Kind.MISSING);
-        } else if (!SameValue.in(
-                original.payload().get(), copy.payload().get(), run.values().comparesFieldExpiry())) {
+        } else if (!SameValue.in(original.payload().get(), copy.payload().get(), run.values.comparesFieldExpiry())) {
             return Optional.of(Difference.Kind.VALUE);
         }
         return original.expireAtMillis() == copy.expireAtMillis()
@@ -265,22 +257,22 @@ final class Comparison implements AutoCloseable {
     private void confirm() {
         List<Key> keys = List.copyOf(unequal);
         unequal.clear();
-        for (List<Key> portion : KeyValue.portions(source, run.from().last(), keys)) {
-            if (run.streams().isScanning() && !run.values().keepsModules()) {
+        for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+            if (run.streams.isScanning() && !run.values.keepsModules()) {
                 portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty())));
                 changes += portion.size();
             } else {
                 confirm(portion);
             }
-            run.streams().arrived();
+            run.streams.arrived();
         }
     }
 
     private void confirm(List<Key> keys) {
         keys.forEach(key -> watched.put(key, false));
-        Map<Key, KeyValue> original = read(source, run.from(), keys);
+        Map<Key, KeyValue> original = read(source, run.from, keys);
         awaitTarget();
-        Map<Key, KeyValue> copy = read(target, run.to(), keys);
+        Map<Key, KeyValue> copy = read(target, run.to, keys);
         long soon = System.currentTimeMillis() + EXPIRING_MILLIS;
         for (Key key : keys) {
             KeyValue one = original.get(key);
@@ -293,20 +285,19 @@ final class Comparison implements AutoCloseable {
                 boolean isExpiring = Stream.of(one, other)
                         .anyMatch(
                                 value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
-                suspects.add(new Suspect(
-                        key, kind.filter(any -> !isExpiring && !run.streams().isScanning())));
+                suspects.add(new Suspect(key, kind.filter(any -> !isExpiring && !run.streams.isScanning())));
                 changes++;
             }
         }
     }
 
     private void awaitTarget() {
-        Streams.Goal goal = run.streams().goal(source).orElseThrow(RestartException::new);
+        Streams.Goal goal = run.streams.goal(source).orElseThrow(RestartException::new);
         // the round that is running may have read keys again, and not yet written them
         long round = run.rounds() + 1;
         while (!goal.isReached() || run.rounds() < round) {
             proceed();
-            run.streams().arrived();
+            run.streams.arrived();
             Pace.sleep(1);
         }
         proceed();

@@ -9,22 +9,27 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
 import org.jspecify.annotations.Nullable;
 
-/** A migration between two switches: one side has the applications, and the other one follows it. The thread of the {@link MigrationRun} drives it. */
+/**
+ * A migration between two switches: one side has the applications, and the other one follows it. The thread of the {@link MigrationRun} drives it. Its parts
+ * live as long as it does, and the follower, the comparison and the switch share them.
+ */
 final class Direction implements AutoCloseable {
     private static final long IDLE_MILLIS = 50;
     private static final long RETRY_MILLIS = 300;
 
-    private final Side from;
-    private final Side to;
-    private final Values values;
-    private final Progress progress;
+    final Side from;
+    final Side to;
+    final Values values;
+    final Progress progress;
     private final WriteAccess access;
-    private final Streams streams;
-    private final Target target;
-    private final Links source;
-    private final Comparison comparison;
-    private final Libraries libraries = new Libraries();
-    private final Set<String> unknownCommands = new HashSet<>();
+    final Streams streams;
+    final Target target;
+    final Links source;
+    final Comparison comparison;
+    final Libraries libraries = new Libraries();
+    /** Names of commands that the target has refused. */
+    final Set<String> unknownCommands = new HashSet<>();
+
     private final AtomicLong rounds = new AtomicLong();
     private @Nullable Follower follower;
     private volatile boolean isReady;
@@ -147,47 +152,6 @@ final class Direction implements AutoCloseable {
 
     long delayMillis() {
         return Pace.millis() - currentMillis;
-    }
-
-    Side from() {
-        return from;
-    }
-
-    Side to() {
-        return to;
-    }
-
-    Streams streams() {
-        return streams;
-    }
-
-    Target target() {
-        return target;
-    }
-
-    Links source() {
-        return source;
-    }
-
-    Values values() {
-        return values;
-    }
-
-    Progress progress() {
-        return progress;
-    }
-
-    Comparison comparison() {
-        return comparison;
-    }
-
-    Libraries libraries() {
-        return libraries;
-    }
-
-    /** Names of commands that the target has refused. */
-    Set<String> unknownCommands() {
-        return unknownCommands;
     }
 
     @Override

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.clusterarium.app.migration.Spool.SpoolReader;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
-import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.CommandKeys;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
@@ -74,23 +75,23 @@ final class Follower implements AutoCloseable {
 
     Follower(Direction run) {
         this.run = run;
-        this.streams = run.streams();
-        this.target = run.target();
-        this.source = run.source();
+        this.streams = run.streams;
+        this.target = run.target;
+        this.source = run.source;
         target.connect();
-        Layout from = run.from().complete();
-        Command table = Command.of("COMMAND");
+        Layout from = run.from.complete();
+        NodeCommand table = NodeCommand.of("COMMAND");
         commands = new CommandKeys(
                 source.ask(from.addresses().getFirst(), table),
                 target.links().ask(target.layout().addresses().getFirst(), table));
-        run.unknownCommands().forEach(commands::refused);
+        run.unknownCommands.forEach(commands::refused);
 
         replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
-        if (!replay.isKnown() && !run.values().isWayBack()) {
+        if (!replay.isKnown() && !run.values.isWayBack()) {
             // the address may lead to other data than when the migration began
-            long keys = target.count(SlotSet.ALL, run.values());
+            long keys = target.count(SlotSet.ALL, run.values);
             if (keys > 0) {
-                run.values().require(Kind.TARGET_NOT_EMPTY, run.to().name(), keys);
+                run.values.require(Kind.TARGET_NOT_EMPTY, run.to.name(), keys);
             }
             replay.reached(Replay.NO_STREAM, 0, SlotSet.ofSlots(List.of(0)));
             apply();
@@ -118,14 +119,14 @@ final class Follower implements AutoCloseable {
                 hasMore |= reading(cursor.spool, () -> replay(cursor));
             }
             currentMillis = hasMore || isBehind || !streams.isFollowing() ? currentMillis : Pace.millis();
-            run.comparison().takeSuspects(replay);
+            run.comparison.takeSuspects(replay);
             hasMore |= copyStaleKeys();
         }
         if (copying.isPresent() && copying.get().copy == null) {
             target.watchMemory();
         }
         if (wasCopying && !isCopying) {
-            run.comparison().isDue();
+            run.comparison.isDue();
         }
         commit();
         return hasMore;
@@ -140,9 +141,8 @@ final class Follower implements AutoCloseable {
         try {
             return work.run();
         } catch (IOException | NumberFormatException damaged) {
-            run.progress()
-                    .note(Notice.of(
-                            Kind.SPOOL_DAMAGED, spool.folder().toString(), String.valueOf(damaged.getMessage())));
+            run.progress.note(
+                    Notice.of(Kind.SPOOL_DAMAGED, spool.folder().toString(), String.valueOf(damaged.getMessage())));
             discard(spool);
             return true;
         } catch (RdbFormatException unknown) {
@@ -157,7 +157,7 @@ final class Follower implements AutoCloseable {
                 target.layout().masters().stream().map(Layout.Master::slots).toList();
         Position from = replay.resumeAt(spool.number(), streams.claimedBy(spool), shards);
         if (!spool.has(from.bytes())) {
-            run.progress().note(Notice.of(Kind.TARGET_LOST_WRITES, run.to().name()));
+            run.progress.note(Notice.of(Kind.TARGET_LOST_WRITES, run.to.name()));
             discard(spool);
             return true;
         }
@@ -165,7 +165,7 @@ final class Follower implements AutoCloseable {
         cursors.put(spool, cursor);
         spool.confirmed(from.bytes());
         if (from.bytes() < spool.head().snapshotBytes()) {
-            cursor.copy = new SnapshotCopy(spool, from.bytes(), streams, replay, target, run.values());
+            cursor.copy = new SnapshotCopy(spool, from.bytes(), streams, replay, target, run.values);
         } else if (from.bytes() == 0) {
             replay.begin(spool.number(), replay.before(spool.number(), 0, streams.claimedBy(spool)));
         }
@@ -180,7 +180,7 @@ final class Follower implements AutoCloseable {
         streams.discard(spool);
         replay.ended(spool.number());
         settling = Optional.empty();
-        run.comparison().isDue();
+        run.comparison.isDue();
     }
 
     private boolean copy(Cursor cursor) throws IOException {
@@ -189,12 +189,12 @@ final class Follower implements AutoCloseable {
             copy.clear();
             commit();
         }
-        Pace pace = run.progress().pace;
+        Pace pace = run.progress.pace;
         int allowed = pace.allowed();
         if (allowed > 0) {
             int keys = copy.step(allowed);
             pace.used(keys);
-            run.progress().copiedKeys.addAndGet(keys);
+            run.progress.copiedKeys.addAndGet(keys);
         }
         if (copy.isDone()) {
             copy.close();
@@ -210,7 +210,7 @@ final class Follower implements AutoCloseable {
         long enough = cursor.position().bytes() + ROUND_BYTES;
         boolean hasMore = true;
         for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < enough; i++) {
-            Command command = cursor.reader.next();
+            NodeCommand command = cursor.reader.next();
             if (cursor.connections != cursor.spool.connections()) {
                 cursor.connections = cursor.spool.connections();
                 replay.interrupted(stream);
@@ -225,17 +225,16 @@ final class Follower implements AutoCloseable {
     }
 
     /** Returns whether the stream goes on. */
-    private boolean accept(Cursor cursor, Command command) {
+    private boolean accept(Cursor cursor, NodeCommand command) {
         mayExpire |= target.hasExpiringKeys()
                 || command.name().equals("PEXPIREAT")
                 || command.name().equals("SET") && command.size() > 3;
         Position position = cursor.position();
         List<Key> keys = commands.of(position.database(), command);
         if (!keys.isEmpty()) {
-            List<Key> kept = keys.stream()
-                    .filter(key -> run.values().has(key.database()))
-                    .toList();
-            run.comparison().changed(kept);
+            List<Key> kept =
+                    keys.stream().filter(key -> run.values.has(key.database())).toList();
+            run.comparison.changed(kept);
             if (kept.size() == keys.size()) {
                 replay.accept(cursor.spool.number(), position, command, keys, mayExpire);
             } else {
@@ -251,7 +250,7 @@ final class Follower implements AutoCloseable {
                 discard(cursor.spool);
                 return false;
             }
-            default -> run.comparison().isDue();
+            default -> run.comparison.isDue();
         }
         return true;
     }
@@ -265,11 +264,11 @@ final class Follower implements AutoCloseable {
         SlotSet slots = replay.before(stream, position, replay.ownedBy(stream));
         target.scan(
                 slots,
-                run.values(),
+                run.values,
                 keys -> target.delete(keys.stream().filter(isFlushed).toList()));
         replay.reached(stream, position, slots);
-        if (run.from().last().isCluster()) {
-            run.comparison().isDue();
+        if (run.from.last().isCluster()) {
+            run.comparison.isDue();
         }
     }
 
@@ -280,11 +279,11 @@ final class Follower implements AutoCloseable {
         }
         int before = replay.staleKeys();
         List<List<Key>> portions = fromSource(
-                        () -> KeyValue.portions(source, run.from().last(), replay.nextStale(STALE_KEYS)))
+                        () -> KeyValue.portions(source, run.from.last(), replay.nextStale(STALE_KEYS)))
                 .orElse(List.of());
         int copied = 0;
         for (List<Key> portion : portions) {
-            copied += copy(fromSource(() -> KeyValue.read(source, run.from().last(), portion, !streams.isScanning()))
+            copied += copy(fromSource(() -> KeyValue.read(source, run.from.last(), portion, !streams.isScanning()))
                     .orElse(Map.of()));
             apply();
         }
@@ -294,15 +293,15 @@ final class Follower implements AutoCloseable {
     private int copy(Map<Key, KeyValue> read) {
         int before = replay.staleKeys();
         read.forEach((key, value) -> {
-            List<Command> writes = value.payload()
-                    .map(payload -> run.values().writing(key, payload, value.expireAtMillis()))
-                    .orElse(List.of(Command.of("UNLINK", key)));
+            List<NodeCommand> writes = value.payload()
+                    .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
+                    .orElse(List.of(NodeCommand.of("UNLINK", key)));
             Optional<Spool> spool = streams.at(value.master())
                     .filter(cursors::containsKey)
                     .filter(any -> value.offset().isPresent());
             if (streams.isScanning()) {
                 replay.copied(key, writes, Replay.NO_STREAM, 0);
-                run.progress().copiedKeys.incrementAndGet();
+                run.progress.copiedKeys.incrementAndGet();
             } else if (spool.isPresent()) {
                 replay.copied(
                         key,
@@ -311,7 +310,7 @@ final class Follower implements AutoCloseable {
                         spool.get().positionOf(value.offset().orElseThrow()));
             }
         });
-        run.comparison().changed(read.keySet());
+        run.comparison.changed(read.keySet());
         return before - replay.staleKeys();
     }
 
@@ -348,8 +347,8 @@ final class Follower implements AutoCloseable {
             settling = Optional.empty();
         });
         if (areLibrariesDue && streams.isFollowing()) {
-            fromSource(() -> Libraries.of(source, run.from().last())).ifPresent(libraries -> {
-                run.libraries().copy(libraries, target);
+            fromSource(() -> Libraries.of(source, run.from.last())).ifPresent(libraries -> {
+                run.libraries.copy(libraries, target);
                 areLibrariesDue = false;
             });
         }

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
@@ -68,10 +69,10 @@ final class Inspection {
                 keys,
                 databases(),
                 names(
-                        links.tryAsk(first, Command.of("MODULE", "LIST")).items().stream()
+                        links.tryAsk(first, NodeCommand.of("MODULE", "LIST")).items().stream()
                                 .map(module -> module.fields().get("name")),
                         "lua"),
-                names(links.tryAsk(first, Command.of("ACL", "USERS")).items().stream(), WriteAccess.USER),
+                names(links.tryAsk(first, NodeCommand.of("ACL", "USERS")).items().stream(), WriteAccess.USER),
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
@@ -115,7 +116,7 @@ final class Inspection {
         }
         int count = 1;
         while (count < USUAL_DATABASES
-                && links.send(first, List.of(Command.select(count), Command.select(0)))
+                && links.send(first, List.of(Transaction.select(count), Transaction.select(0)))
                         .getFirst()
                         .isOk()) {
             count++;
@@ -125,28 +126,28 @@ final class Inspection {
 
     /** Without its arguments, a command is refused before it runs. */
     private boolean knows(NodeAddress server, String name) {
-        return !links.tryAsk(server, Command.of(name)).complaint().contains("unknown command");
+        return !links.tryAsk(server, NodeCommand.of(name)).complaint().contains("unknown command");
     }
 
     private Optional<String> refusedReplication() {
         if (!knows(first, "PSYNC")) {
             return Optional.of("unknown command PSYNC");
         }
-        for (Command needed : List.of(Command.of("REPLCONF"), KeyValue.ROLE)) {
+        for (NodeCommand needed : List.of(NodeCommand.of("REPLCONF"), KeyValue.ROLE)) {
             if (links.tryAsk(first, needed) instanceof NodeReply.Failure error) {
                 return Optional.of(error.message());
             }
         }
-        return links.tryAsk(first, Command.of("ACL", "WHOAMI"))
+        return links.tryAsk(first, NodeCommand.of("ACL", "WHOAMI"))
                 .name()
-                .flatMap(user -> links.tryAsk(first, Command.of("ACL", "DRYRUN", user, "PSYNC", "?", -1))
+                .flatMap(user -> links.tryAsk(first, NodeCommand.of("ACL", "DRYRUN", user, "PSYNC", "?", -1))
                         .name())
                 .filter(answer -> !answer.equals("OK"));
     }
 
     /** A transaction checks the rights of its commands when they are queued. It is never run. */
     private Optional<String> refusedSwitch() {
-        links.ask(first, Command.MULTI);
+        links.ask(first, Transaction.MULTI);
         Optional<String> refused = Stream.of(
                         "CLIENT PAUSE 0 WRITE",
                         "CLIENT UNPAUSE",
@@ -156,10 +157,10 @@ final class Inspection {
                         "ACL SETUSER default")
                 .map(line -> line.split(" "))
                 .filter(words ->
-                        !links.tryAsk(first, Command.of((Object[]) words)).isOk())
+                        !links.tryAsk(first, NodeCommand.of((Object[]) words)).isOk())
                 .map(words -> words[0] + " " + words[1])
                 .findFirst();
-        links.tryAsk(first, Command.of("DISCARD"));
+        links.tryAsk(first, NodeCommand.of("DISCARD"));
         return refused;
     }
 }

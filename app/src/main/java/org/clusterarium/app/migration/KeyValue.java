@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -22,10 +23,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param offset the replication offset of the master at that moment, if it was asked for
  */
 record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
-    static final Command ROLE = Command.of("ROLE");
-
-    private static final Command DUMP = Command.of("DUMP");
-    private static final Command EXPIRY = Command.of("PEXPIRETIME");
+    static final NodeCommand ROLE = NodeCommand.of("ROLE");
 
     private static final int PORTION_KEYS = 50;
     private static final long PORTION_BYTES = 4 << 20;
@@ -57,7 +55,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
 
     /** Divides keys into portions that can be read at once: few keys, so that other clients hardly wait, and few bytes. */
     static List<List<Key>> portions(Links links, Layout layout, List<Key> keys) {
-        Map<Key, NodeReply> sizes = links.about(layout, keys, "MEMORY", "USAGE");
+        Map<Key, NodeReply> sizes = links.about(layout, keys, key -> NodeCommand.of("MEMORY", "USAGE", key));
         List<List<Key>> portions = new ArrayList<>();
         long bytes = 0;
         for (Key key : keys) {
@@ -72,10 +70,10 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         return portions;
     }
 
-    private static List<Command> questions(Key key, boolean isExact) {
-        Command dump = DUMP.with(key);
-        Command expiry = EXPIRY.with(key);
-        return isExact ? List.of(Command.MULTI, dump, expiry, ROLE, Command.EXEC) : List.of(dump, expiry);
+    private static List<NodeCommand> questions(Key key, boolean isExact) {
+        NodeCommand dump = NodeCommand.of("DUMP", key);
+        NodeCommand expiry = NodeCommand.of("PEXPIRETIME", key);
+        return isExact ? List.of(Transaction.MULTI, dump, expiry, ROLE, Transaction.EXEC) : List.of(dump, expiry);
     }
 
     private static Optional<KeyValue> of(NodeAddress master, Key key, List<NodeReply> replies, boolean isExact) {

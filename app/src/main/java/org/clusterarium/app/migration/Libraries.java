@@ -5,15 +5,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.clusterarium.app.operation.ServerFeatures;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Gives every master of the target the function libraries of the source. Libraries that only the target ever had stay. */
 final class Libraries {
-    private static final Command LIST = Command.of("FUNCTION", "LIST", "WITHCODE");
+    private static final NodeCommand LIST = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
     private final Set<String> seen = new HashSet<>();
 
@@ -42,9 +42,9 @@ final class Libraries {
             for (String name : seen) {
                 String code = libraries.get(name);
                 if (code == null && present.containsKey(name)) {
-                    target.links().ask(master, Command.of("FUNCTION", "DELETE", name));
+                    target.links().ask(master, NodeCommand.of("FUNCTION", "DELETE", name));
                 } else if (code != null && !code.equals(present.get(name))) {
-                    target.links().ask(master, Command.of("FUNCTION", "LOAD", "REPLACE", code));
+                    target.links().ask(master, NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code));
                 }
             }
         }

@@ -21,11 +21,11 @@ import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class Links implements AutoCloseable {
 
     private final Side side;
     private final String purpose;
-    private final Supplier<List<Command>> greeting;
+    private final Supplier<List<NodeCommand>> greeting;
     private final Map<NodeAddress, DirectSocket> open = new ConcurrentHashMap<>();
 
     /** @param purpose the command that the audit log gets for each connection */
@@ -51,7 +51,7 @@ final class Links implements AutoCloseable {
     }
 
     /** @param greeting what a new connection sends first */
-    Links(Side side, String purpose, Supplier<List<Command>> greeting) {
+    Links(Side side, String purpose, Supplier<List<NodeCommand>> greeting) {
         this.side = side;
         this.purpose = purpose;
         this.greeting = greeting;
@@ -73,16 +73,16 @@ final class Links implements AutoCloseable {
     }
 
     /** Sends to all servers, then reads all replies. Errors are replies. */
-    Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<Command>> commands) {
+    Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<NodeCommand>> commands) {
         commands.keySet().forEach(this::to);
         Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
         @Nullable NodeAddress current = null;
         try {
-            for (Map.Entry<NodeAddress, List<Command>> entry : commands.entrySet()) {
+            for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
                 current = entry.getKey();
                 write(to(current), entry.getValue());
             }
-            for (Map.Entry<NodeAddress, List<Command>> entry : commands.entrySet()) {
+            for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
                 current = entry.getKey();
 
                 replies.put(current, to(current).replies(entry.getValue().size()));
@@ -94,9 +94,9 @@ final class Links implements AutoCloseable {
         }
     }
 
-    private static void write(DirectSocket connection, List<Command> commands) throws IOException {
+    private static void write(DirectSocket connection, List<NodeCommand> commands) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
-        commands.forEach(command -> command.writeTo(buffer));
+        commands.forEach(buffer::add);
         long patience = PATIENCE_MILLIS + buffer.length() / BYTES_PER_MILLI;
         connection.patience(patience);
         // a socket has no time limit for writing, and a suspended server takes nothing
@@ -114,44 +114,40 @@ final class Links implements AutoCloseable {
         }
     }
 
-    List<NodeReply> send(NodeAddress server, List<Command> commands) {
+    List<NodeReply> send(NodeAddress server, List<NodeCommand> commands) {
         return Objects.requireNonNull(exchange(Map.of(server, commands)).get(server));
     }
 
     /** An error is a reply. */
-    NodeReply tryAsk(NodeAddress server, Command command) {
+    NodeReply tryAsk(NodeAddress server, NodeCommand command) {
         return send(server, List.of(command)).getFirst();
     }
 
     /** @throws MigrationException also for an error */
-    NodeReply ask(NodeAddress server, Command command) {
+    NodeReply ask(NodeAddress server, NodeCommand command) {
         return required(server, command, tryAsk(server, command));
     }
 
     /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
-    void change(Map<NodeAddress, List<Command>> commands) {
+    void change(Map<NodeAddress, List<NodeCommand>> commands) {
         commands.forEach((server, own) -> own.forEach(command -> {
             to(server);
-            side.log(
-                    server,
-                    NodeCommand.ofBytes(IntStream.range(0, command.size())
-                            .mapToObj(command::word)
-                            .toList()));
+            side.log(server, command);
         }));
         exchange(commands).forEach((server, replies) -> {
-            List<Command> own = Objects.requireNonNull(commands.get(server));
+            List<NodeCommand> own = Objects.requireNonNull(commands.get(server));
             IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));
         });
     }
 
     /** The same commands for each server. */
-    static Map<NodeAddress, List<Command>> each(Collection<NodeAddress> servers, Command... commands) {
-        Map<NodeAddress, List<Command>> all = new LinkedHashMap<>();
+    static Map<NodeAddress, List<NodeCommand>> each(Collection<NodeAddress> servers, NodeCommand... commands) {
+        Map<NodeAddress, List<NodeCommand>> all = new LinkedHashMap<>();
         servers.forEach(server -> all.put(server, List.of(commands)));
         return all;
     }
 
-    static NodeReply required(NodeAddress server, Command command, NodeReply reply) {
+    static NodeReply required(NodeAddress server, NodeCommand command, NodeReply reply) {
         if (reply instanceof NodeReply.Failure error) {
             throw MigrationException.answered(server, command.name(), error);
         }
@@ -159,12 +155,12 @@ final class Links implements AutoCloseable {
     }
 
     InfoReply info(NodeAddress server, String section) {
-        return InfoReply.of(ask(server, Command.of("INFO", section)));
+        return InfoReply.of(ask(server, NodeCommand.of("INFO", section)));
     }
 
     /** A parameter of the configuration; empty if the server does not tell it. */
     OptionalLong parameter(NodeAddress server, String name) {
-        return tryAsk(server, Command.of("CONFIG", "GET", name)).items().stream()
+        return tryAsk(server, NodeCommand.of("CONFIG", "GET", name)).items().stream()
                 .skip(1)
                 .flatMap(value -> value.text().stream())
                 .filter(value -> value.matches("[0-9]{1,18}"))
@@ -173,13 +169,13 @@ final class Links implements AutoCloseable {
     }
 
     /** The commands, between a SELECT of the database and one of database 0. */
-    static List<Command> in(int database, List<Command> commands) {
+    static List<NodeCommand> in(int database, List<NodeCommand> commands) {
         if (database == 0) {
             return commands;
         }
-        List<Command> all = new ArrayList<>(List.of(Command.select(database)));
+        List<NodeCommand> all = new ArrayList<>(List.of(Transaction.select(database)));
         all.addAll(commands);
-        all.add(Command.select(0));
+        all.add(Transaction.select(0));
         return all;
     }
 
@@ -188,22 +184,18 @@ final class Links implements AutoCloseable {
         if (database == 0) {
             return replies;
         }
-        required(server, Command.select(database), replies.getFirst());
+        required(server, Transaction.select(database), replies.getFirst());
         return replies.subList(1, replies.size() - 1);
     }
 
-    /**
-     * Asks the masters the same about each key. Errors are replies; keys without a master are left out.
-     *
-     * @param words of the command before the key
-     */
-    Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, String... words) {
+    /** Asks the masters the same about each key. Errors are replies; keys without a master are left out. */
+    Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, Function<Key, NodeCommand> question) {
         Map<Key, NodeReply> answers = HashMap.newHashMap(keys.size());
-        Command question = Command.of((Object[]) words);
+
         each(
                 layout,
                 keys,
-                key -> List.of(question.with(key)),
+                key -> List.of(question.apply(key)),
                 (master, key, replies) -> answers.put(key, replies.getFirst()));
         return answers;
     }
@@ -214,15 +206,15 @@ final class Links implements AutoCloseable {
     }
 
     /** Sends the same number of commands for each key to its master. */
-    void each(Layout layout, Collection<Key> keys, Function<Key, List<Command>> questions, Answer answer) {
+    void each(Layout layout, Collection<Key> keys, Function<Key, List<NodeCommand>> questions, Answer answer) {
         keys.stream().collect(Collectors.groupingBy(Key::database)).forEach((database, all) -> {
             Map<NodeAddress, List<Key>> byMaster = new HashMap<>();
             all.forEach(key -> layout.masterOf(key.slot())
                     .ifPresent(master -> byMaster.computeIfAbsent(master.address(), any -> new ArrayList<>())
                             .add(key)));
-            Map<NodeAddress, List<Command>> commands = new HashMap<>();
+            Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
             byMaster.forEach((master, own) -> {
-                List<Command> asked = new ArrayList<>();
+                List<NodeCommand> asked = new ArrayList<>();
                 own.forEach(key -> asked.addAll(questions.apply(key)));
                 commands.put(master, in(database, asked));
             });
@@ -242,7 +234,7 @@ final class Links implements AutoCloseable {
         for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
             String cursor = "0";
             do {
-                Command scan = Command.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
+                NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
                 List<NodeReply> replies = within(server, database, send(server, in(database, List.of(scan))));
                 List<NodeReply> parts =
                         required(server, scan, replies.getFirst()).items();

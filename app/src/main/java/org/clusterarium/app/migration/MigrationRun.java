@@ -156,16 +156,16 @@ public final class MigrationRun implements Migration {
 
     /** Without a stream, only a comparison that began after the request and found no change shows that the target has everything. */
     private boolean isQuiet(Direction current, Request wanted) {
-        if (!current.streams().isScanning()) {
+        if (!current.streams.isScanning()) {
             return true;
         } else if (!wanted.areWritesStopped) {
             throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
-        } else if (wanted.tries > 0 && current.comparison().lastChanges() == 0) {
+        } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
             return true;
         } else if (wanted.tries++ == MOST_UNQUIET_SCANS) {
             throw new MigrationException(Kind.STILL_WRITTEN, from.side().name());
         }
-        current.comparison().isDue();
+        current.comparison.isDue();
         return false;
     }
 
@@ -188,9 +188,7 @@ public final class MigrationRun implements Migration {
         Direction next = turn(streams);
         try {
             persistently(from::openMasters);
-            for (long enough = Pace.millis() + CONNECT_MILLIS; !streams.isFollowing() && Pace.millis() < enough; ) {
-                Pace.sleep(1);
-            }
+            Pace.await(CONNECT_MILLIS, streams::isFollowing);
             redirect();
         } finally {
             pauseMillis = OptionalLong.of(change.millis());
@@ -253,11 +251,7 @@ public final class MigrationRun implements Migration {
             deletePositions(
                     from, PositionKeys.count(from.side().last(), to.side().last()));
             from.deleteUser();
-            Optional<Streams.Goal> goal = current.streams().goal(from.links());
-            for (long enough = Pace.millis() + BETWEEN_TRIES_MILLIS;
-                    !goal.map(Streams.Goal::isOnDisk).orElse(true) && Pace.millis() < enough; ) {
-                Pace.sleep(1);
-            }
+            current.streams.goal(from.links()).ifPresent(goal -> Pace.await(BETWEEN_TRIES_MILLIS, goal::isOnDisk));
         });
     }
 
@@ -310,7 +304,7 @@ public final class MigrationRun implements Migration {
 
     @Override
     public void compare() {
-        Optional.ofNullable(direction).ifPresent(current -> current.comparison().isDue());
+        Optional.ofNullable(direction).ifPresent(current -> current.comparison.isDue());
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.clusterarium.app.migration;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.clusterarium.app.operation.Throttle;
 import org.clusterarium.model.operation.OperationPace;
 
@@ -34,5 +35,12 @@ final class Pace {
 
     static void sleep(long millis) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /** Waits until the condition holds, at most so long. */
+    static void await(long mostMillis, BooleanSupplier condition) {
+        for (long enough = millis() + mostMillis; !condition.getAsBoolean() && millis() < enough; ) {
+            sleep(1);
+        }
     }
 }

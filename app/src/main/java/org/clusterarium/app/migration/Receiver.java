@@ -11,9 +11,8 @@ import java.util.Set;
 import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.app.servers.RdbDownload;
 import org.clusterarium.app.storage.OwnerOnly;
-import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
@@ -28,12 +27,12 @@ import org.clusterarium.model.topology.SlotSet;
  * <p>It always acknowledges offset 0. Otherwise WAIT would count it as a replica that has the write, although it can never become master.
  */
 final class Receiver implements AutoCloseable {
-    private static final Command ACK = Command.of("REPLCONF", "ACK", 0);
+    private static final NodeCommand ACK = NodeCommand.of("REPLCONF", "ACK", 0);
     /**
      * Valkey refuses CLUSTER SETSLOT unless all replicas of version 8 or newer acknowledge it. So the receiver takes its version back, in the only form of
      * REPLCONF that gets no answer.
      */
-    private static final Command ACK_TO_VALKEY = Command.of("REPLCONF", "version", "7.2.4", "ACK", 0);
+    private static final NodeCommand ACK_TO_VALKEY = NodeCommand.of("REPLCONF", "version", "7.2.4", "ACK", 0);
 
     /** Sentinels ignore a replica with this port. With the usual 0, they would list it as a dead replica for ever. */
     private static final int NO_PORT = 65_536;
@@ -47,7 +46,7 @@ final class Receiver implements AutoCloseable {
     private final Streams streams;
     private volatile Optional<DirectSocket> connection = Optional.empty();
     private volatile boolean isClosed;
-    private Command acknowledgement = ACK;
+    private NodeCommand acknowledgement = ACK;
 
     Receiver(Side source, NodeAddress master, Streams streams) {
         this.source = source;
@@ -103,18 +102,17 @@ final class Receiver implements AutoCloseable {
 
     private String askToFollow(DirectSocket link, Optional<Spool> earlier) throws IOException {
         link.patience(SILENCE_MILLIS);
+
+        link.ask(NodeCommand.of("REPLCONF", "capa", "eof", "capa", "psync2"));
         // without this version, Valkey 9 cannot send hashes whose fields expire. Other servers refuse the option
-        send(link, Command.of("REPLCONF", "capa", "eof", "capa", "psync2"), Command.of("REPLCONF", "version", "9.0.0"));
-        link.reply();
-        acknowledgement = link.reply().isOk() ? ACK_TO_VALKEY : ACK;
+        acknowledgement =
+                link.ask(NodeCommand.of("REPLCONF", "version", "9.0.0")).isOk() ? ACK_TO_VALKEY : ACK;
         if (source.hasSentinels()) {
-            send(link, Command.of("REPLCONF", "listening-port", NO_PORT));
-            link.reply();
+            link.ask(NodeCommand.of("REPLCONF", "listening-port", NO_PORT));
         }
-        send(
-                link,
-                earlier.map(spool -> Command.of("PSYNC", spool.head().replicationId(), spool.endOffset() + 1))
-                        .orElse(Command.of("PSYNC", "?", -1)));
+        link.write(List.of(
+                earlier.map(spool -> NodeCommand.of("PSYNC", spool.head().replicationId(), spool.endOffset() + 1))
+                        .orElse(NodeCommand.of("PSYNC", "?", -1))));
         String answer = "";
         while (answer.isEmpty() && !isClosed) {
             answer = link.line();
@@ -132,12 +130,6 @@ final class Receiver implements AutoCloseable {
             throw new IOException("No answer to PSYNC");
         }
         return answer;
-    }
-
-    static void send(DirectSocket link, Command... commands) throws IOException {
-        CommandBuffer buffer = new CommandBuffer();
-        List.of(commands).forEach(command -> command.writeTo(buffer));
-        link.write(buffer);
     }
 
     private void download(DirectSocket link, Spool spool) throws IOException {
@@ -173,7 +165,7 @@ final class Receiver implements AutoCloseable {
             long now = Pace.millis();
             // after a snapshot, the master sends commands only if an ACK comes after its child process has ended
             if (now - acknowledged >= (now - began < 2_000 ? READ_MILLIS : 1_000)) {
-                send(link, acknowledgement);
+                link.write(List.of(acknowledgement));
                 acknowledged = now;
             }
             try {

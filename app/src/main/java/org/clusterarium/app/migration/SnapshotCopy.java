@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.app.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
-import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Position;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
 import org.clusterarium.model.migration.Transaction;
-import org.clusterarium.model.migration.Write;
+import org.clusterarium.model.migration.Transaction.Write;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
@@ -126,9 +126,9 @@ final class SnapshotCopy implements AutoCloseable {
         int database = file.database();
         byte[] text = file.text(LONGEST_TEXT);
         if (text != null && text.length <= LONGEST_TEXT) {
-            Command set = file.expires()
-                    ? Command.of(SET, name, text, "PXAT", Math.max(1, file.expireAtMillis()))
-                    : new Command(List.of(SET, name, text));
+            NodeCommand set = file.expires()
+                    ? NodeCommand.of(SET, name, text, "PXAT", Math.max(1, file.expireAtMillis()))
+                    : NodeCommand.sharing(List.of(SET, name, text));
             return List.of(new Write(database, set, List.of()));
         }
         target.requireRoom(name, file.valueBytes());

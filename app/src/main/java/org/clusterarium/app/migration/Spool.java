@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -12,6 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.migration.Position;
 import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
@@ -218,6 +225,74 @@ final class Spool {
                 segments.remove(start);
                 Folders.delete(segment(start));
             }
+        }
+    }
+
+    /** Reads the commands of a spool, as far as they have arrived completely. */
+    static final class SpoolReader {
+        private static final int PORTION_BYTES = 256 << 10;
+
+        private final Spool spool;
+        private final RespReader reader = new RespReader();
+        private final long start;
+        /** The reader has the bytes up to this position. */
+        private long fed;
+
+        private int database;
+
+        SpoolReader(Spool spool, Position from) {
+            this.spool = spool;
+            this.start = from.bytes();
+            this.fed = start;
+            this.database = from.database();
+        }
+
+        /** After the last command that was read. */
+        Position position() {
+            return new Position(start + reader.position(), database);
+        }
+
+        /**
+         * The next command; null if there is none yet.
+         *
+         * @throws IOException also if the file is damaged
+         */
+        @Nullable
+        NodeCommand next() throws IOException {
+            NodeReply array = take();
+            if (array == null) {
+                return null;
+            }
+            List<byte[]> words = array.texts();
+            if (words.isEmpty() || words.size() != array.items().size()) {
+                throw damaged();
+            }
+            NodeCommand command = NodeCommand.sharing(words);
+            if (command.size() == 2 && command.name().equals("SELECT")) {
+                database = Integer.parseInt(command.text(1));
+            }
+            return command;
+        }
+
+        private @Nullable NodeReply take() throws IOException {
+            try {
+                NodeReply array;
+                while ((array = reader.next(ReplyBound.STREAM)) == null && fed < spool.end()) {
+                    ByteBuffer portion = ByteBuffer.allocate((int) Math.min(PORTION_BYTES, spool.end() - fed));
+                    while (portion.hasRemaining()) {
+                        fed += spool.read(fed, portion);
+                    }
+                    reader.feed(portion.array());
+                }
+                return array;
+            } catch (TroubleException notResp) {
+                // its message may quote the user's data
+                throw damaged();
+            }
+        }
+
+        private IOException damaged() {
+            return new IOException("No command at position " + position().bytes());
         }
     }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.servers.DirectSocket;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
@@ -63,7 +63,7 @@ final class Switch {
         Layout from = source.side().complete();
         requireSameTarget();
         if (canFollow) {
-            direction.target().layout().addresses().forEach(this::createBacklog);
+            direction.target.layout().addresses().forEach(this::createBacklog);
         }
         direction.compareLibraries();
         drain(PAUSE_MILLIS, () -> true);
@@ -71,11 +71,11 @@ final class Switch {
             if (stopsWrites) {
                 source.remember(from);
             }
-            direction.progress().hurry(true);
+            direction.progress.hurry(true);
             beganMillis = Pace.millis();
             if (stopsWrites) {
                 source.links()
-                        .change(Links.each(from.addresses(), Command.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
+                        .change(Links.each(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
                 drain(DRAIN_MILLIS, direction::isClean);
                 source.close(from);
             }
@@ -85,7 +85,7 @@ final class Switch {
             // if this process was slow, the pause has ended before the source became read-only
             drain(DRAIN_MILLIS, direction::isClean);
             awaitReplicas();
-            direction.target().watchMemory();
+            direction.target.watchMemory();
             requireSameTarget();
             saveOffsets(canFollow);
             folder.save(folder.record().switched(redirect));
@@ -93,13 +93,13 @@ final class Switch {
             giveUp();
             throw e;
         } finally {
-            direction.progress().hurry(false);
+            direction.progress.hurry(false);
         }
     }
 
     private void requireSameTarget() {
         try {
-            direction.target().requireSameMasters();
+            direction.target.requireSameMasters();
         } catch (MigrationException changed) {
             direction.forget();
             throw changed;
@@ -115,13 +115,10 @@ final class Switch {
                 == 1;
         if (!isActive.getAsBoolean()) {
             try (DirectSocket link = target.side().connect(master, "PSYNC")) {
-                Receiver.send(link, Command.of("REPLCONF", "capa", "eof"));
                 // a server refuses PSYNC while it has an answer to send
-                link.reply();
-                Receiver.send(link, Command.of("PSYNC", "?", -1));
-                for (long enough = Pace.millis() + PAUSE_MILLIS; !isActive.getAsBoolean() && Pace.millis() < enough; ) {
-                    Pace.sleep(1);
-                }
+                link.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
+                link.write(List.of(NodeCommand.of("PSYNC", "?", -1)));
+                Pace.await(PAUSE_MILLIS, isActive);
             } catch (IOException e) {
                 throw Side.lost(master, e);
             }
@@ -131,13 +128,13 @@ final class Switch {
     /** Until the target has everything that the source has now. */
     private void drain(long mostMillis, BooleanSupplier isClean) {
         long enough = Pace.millis() + mostMillis;
-        Optional<Streams.Goal> goal = direction.streams().goal(source.links());
+        Optional<Streams.Goal> goal = direction.streams.goal(source.links());
         while (goal.isPresent() && Pace.millis() < enough && direction.isInStep()) {
             boolean hasMore = direction.work();
             if (goal.get().isReached() && isClean.getAsBoolean() && direction.isInStep()) {
                 return;
             } else if (!hasMore) {
-                direction.streams().await(1);
+                direction.streams.await(1);
             }
         }
         throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
@@ -145,14 +142,14 @@ final class Switch {
 
     /** A failover of the target right after the switch must not lose the last writes. */
     private void awaitReplicas() {
-        List<NodeAddress> replicated = direction.target().layout().masters().stream()
+        List<NodeAddress> replicated = direction.target.layout().masters().stream()
                 .filter(Layout.Master::hasReplicas)
                 .map(Layout.Master::address)
                 .toList();
         Collection<List<NodeReply>> copies = direction
-                .target()
+                .target
                 .links()
-                .exchange(Links.each(replicated, Command.of("WAIT", 1, REPLICAS_MILLIS)))
+                .exchange(Links.each(replicated, NodeCommand.of("WAIT", 1, REPLICAS_MILLIS)))
                 .values();
         if (copies.contains(List.of(new NodeReply.Whole(0)))) {
             throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
@@ -162,15 +159,16 @@ final class Switch {
     private void saveOffsets(boolean canFollow) {
         Path place = folder.streams(folder.record().switches() + 1);
         Folders.delete(place);
-        Layout to = direction.target().layout();
+        Layout to = direction.target.layout();
         for (Layout.Master master : canFollow ? to.masters() : List.<Layout.Master>of()) {
             // a stream does not say which database is selected; after this write it is database 0
-            List<Command> commands = new ArrayList<>();
+            List<NodeCommand> commands = new ArrayList<>();
             master.slots().stream()
                     .limit(1)
-                    .forEach(slot -> commands.add(Command.of("HSET", PositionKeys.of(slot), "switch", Pace.millis())));
-            commands.add(Command.of("INFO", "replication"));
-            List<NodeReply> replies = direction.target().links().send(master.address(), commands);
+                    .forEach(slot ->
+                            commands.add(NodeCommand.of("HSET", PositionKeys.of(slot), "switch", Pace.millis())));
+            commands.add(NodeCommand.of("INFO", "replication"));
+            List<NodeReply> replies = direction.target.links().send(master.address(), commands);
             Links.required(master.address(), commands.getFirst(), replies.getFirst());
             InfoReply info = InfoReply.of(Links.required(master.address(), commands.getLast(), replies.getLast()));
             StreamHead head = new StreamHead(

@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.data.rdb.PortableValue;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction;
-import org.clusterarium.model.migration.Write;
+import org.clusterarium.model.migration.Transaction.Write;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -61,7 +61,7 @@ final class Target implements AutoCloseable {
     }
 
     /** @param login what a connection sends to be allowed to write */
-    Target(Side side, Supplier<List<Command>> login, Risks risks, Progress progress) {
+    Target(Side side, Supplier<List<NodeCommand>> login, Risks risks, Progress progress) {
         this.side = side;
         this.risks = risks;
         this.progress = progress;
@@ -69,7 +69,7 @@ final class Target implements AutoCloseable {
         this.links = new Links(
                 side,
                 "RESTORE",
-                () -> Stream.concat(login.get().stream(), Stream.of(Command.of("CLIENT", "SETNAME", CLIENT_NAME)))
+                () -> Stream.concat(login.get().stream(), Stream.of(NodeCommand.of("CLIENT", "SETNAME", CLIENT_NAME)))
                         .toList());
     }
 
@@ -90,11 +90,12 @@ final class Target implements AutoCloseable {
         // a value is in memory several times while it is converted
         longestWord = Runtime.getRuntime().maxMemory() / 6;
         for (NodeAddress master : layout.addresses()) {
-            Matcher earlier = OWN_CLIENT.matcher(links.tryAsk(master, Command.of("CLIENT", "LIST", "TYPE", "normal"))
-                    .text()
-                    .orElse(""));
+            Matcher earlier =
+                    OWN_CLIENT.matcher(links.tryAsk(master, NodeCommand.of("CLIENT", "LIST", "TYPE", "normal"))
+                            .text()
+                            .orElse(""));
             while (earlier.find()) {
-                links.tryAsk(master, Command.of("CLIENT", "KILL", "ID", earlier.group(1)));
+                links.tryAsk(master, NodeCommand.of("CLIENT", "KILL", "ID", earlier.group(1)));
             }
             for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
                 longestWord =
@@ -124,7 +125,7 @@ final class Target implements AutoCloseable {
         NodeReply[] stored = new NodeReply[slots];
         List<Transaction> questions = IntStream.range(0, slots)
                 .mapToObj(slot -> new Transaction(
-                        slot, List.of(new Write(0, Command.of("HGETALL", PositionKeys.of(slot)), List.of()))))
+                        slot, List.of(new Write(0, NodeCommand.of("HGETALL", PositionKeys.of(slot)), List.of()))))
                 .toList();
         run(questions, false, (question, replies) -> stored[question.slot()] = replies.getFirst());
         return List.of(stored);
@@ -162,7 +163,7 @@ final class Target implements AutoCloseable {
         run(keys, false, (key, replies) -> {});
     }
 
-    private void requireWritten(Transaction part, Command command, NodeReply reply) {
+    private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
         if (reply instanceof NodeReply.Failure error) {
             boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
             if (!isUnknown || !PortableValue.isOfModule(command.word(3))) {
@@ -200,7 +201,7 @@ final class Target implements AutoCloseable {
             List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
         int database = isAtomic ? 0 : parts.getFirst().writes().getFirst().database();
         Map<NodeAddress, List<Transaction>> byMaster = parts.stream().collect(Collectors.groupingBy(this::masterOf));
-        Map<NodeAddress, List<Command>> commands = new HashMap<>();
+        Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
         byMaster.forEach((master, own) -> commands.put(master, Links.in(database, commands(own, isAtomic))));
         Map<Transaction, MigrationException> refused = new IdentityHashMap<>();
         links.exchange(commands).forEach((master, framed) -> {
@@ -217,12 +218,12 @@ final class Target implements AutoCloseable {
         return refused;
     }
 
-    private List<Command> commands(List<Transaction> parts, boolean isAtomic) {
-        List<Command> commands = new ArrayList<>();
+    private List<NodeCommand> commands(List<Transaction> parts, boolean isAtomic) {
+        List<NodeCommand> commands = new ArrayList<>();
         long bytes = 0;
         for (Transaction part : parts) {
             for (Write write : isAtomic ? part.withFrame() : part.writes()) {
-                Command command = write.command();
+                NodeCommand command = write.command();
                 for (int i = 1; i < command.size(); i++) {
                     requireRoom(command.word(1), command.word(i).length);
                     bytes += command.word(i).length;
@@ -273,7 +274,7 @@ final class Target implements AutoCloseable {
     }
 
     private List<Key> withoutModules(List<Key> keys) {
-        Map<Key, NodeReply> types = links.about(layout, keys, "TYPE");
+        Map<Key, NodeReply> types = links.about(layout, keys, key -> NodeCommand.of("TYPE", key));
         return keys.stream()
                 .filter(key -> types.getOrDefault(key, new NodeReply.Nothing())
                         .text()
@@ -290,7 +291,7 @@ final class Target implements AutoCloseable {
 
     /** @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that */
     void watchMemory() {
-        links.exchange(Links.each(layout.addresses(), Command.of("INFO", "stats", "keyspace")))
+        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace")))
                 .forEach((master, replies) -> {
                     InfoReply info = InfoReply.of(replies.getFirst());
                     hasExpiringKeys |= info.hasVolatileKeys()
@@ -311,7 +312,7 @@ final class Target implements AutoCloseable {
     void delete(List<Key> keys) {
         write(keys.stream()
                 .map(key -> new Transaction(
-                        key.slot(), List.of(new Write(key.database(), Command.of("UNLINK", key), List.of()))))
+                        key.slot(), List.of(new Write(key.database(), NodeCommand.of("UNLINK", key), List.of()))))
                 .toList());
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
-import org.clusterarium.model.migration.Command;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationException;
@@ -73,19 +73,19 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
      *
      * @param expireAtMillis Unix time; negative for none
      */
-    List<Command> writing(Key key, byte[] dumped, long expireAtMillis) {
+    List<NodeCommand> writing(Key key, byte[] dumped, long expireAtMillis) {
         PortableValue value;
         try {
             value = PortableValue.of(dumped, to::reads);
         } catch (RdbFormatException unknown) {
             throw new MigrationException(Kind.VALUE_NOT_READ, key.id().name(), String.valueOf(unknown.getMessage()));
         }
-        List<Command> commands = new ArrayList<>(1);
-        commands.add(Command.of("RESTORE", key, Math.max(0, expireAtMillis), value.payload(), "REPLACE", "ABSTTL"));
+        List<NodeCommand> commands = new ArrayList<>(1);
+        commands.add(NodeCommand.of("RESTORE", key, Math.max(0, expireAtMillis), value.payload(), "REPLACE", "ABSTTL"));
         if (to.hasFieldExpiry()) {
             value.expiries()
                     .forEach(expiry -> commands.add(
-                            Command.of("HPEXPIREAT", key, expiry.atMillis(), "FIELDS", 1, expiry.field())));
+                            NodeCommand.of("HPEXPIREAT", key, expiry.atMillis(), "FIELDS", 1, expiry.field())));
         } else if (!value.expiries().isEmpty()) {
             require(Kind.FIELD_EXPIRY, to.name());
         }

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord.Rights;
@@ -61,11 +61,11 @@ final class WriteAccess implements AutoCloseable {
     }
 
     /** What a connection of the migration sends to be allowed to write. */
-    List<Command> login() {
+    List<NodeCommand> login() {
         return closed().isEmpty()
                 ? List.of()
                 : List.of(
-                        Command.of(
+                        NodeCommand.of(
                                 "ACL",
                                 "SETUSER",
                                 USER,
@@ -78,12 +78,12 @@ final class WriteAccess implements AutoCloseable {
                                 "+client|list",
                                 "+client|kill",
                                 "+config|get"),
-                        Command.of("AUTH", USER, password));
+                        NodeCommand.of("AUTH", USER, password));
     }
 
     /** Saves the rights of all users, so that they can be given back even after a crash. */
     void remember(Layout layout) {
-        uncategorised = links.ask(layout.addresses().getFirst(), Command.of("COMMAND")).items().stream()
+        uncategorised = links.ask(layout.addresses().getFirst(), NodeCommand.of("COMMAND")).items().stream()
                 .map(NodeReply::items)
                 .filter(fields -> fields.size() > CATEGORIES
                         && has(fields.get(FLAGS), "write")
@@ -93,10 +93,11 @@ final class WriteAccess implements AutoCloseable {
         List<Rights> all = new ArrayList<>(folder.record().closed());
         for (NodeAddress server : layout.servers()) {
             Set<String> known = at(server).map(Rights::user).collect(Collectors.toSet());
-            for (NodeReply user : links.ask(server, Command.of("ACL", "USERS")).items()) {
+            for (NodeReply user :
+                    links.ask(server, NodeCommand.of("ACL", "USERS")).items()) {
                 String login = user.text().orElse(USER);
                 if (!login.equals(USER) && !known.contains(login)) {
-                    NodeReply rules = links.ask(server, Command.of("ACL", "GETUSER", login))
+                    NodeReply rules = links.ask(server, NodeCommand.of("ACL", "GETUSER", login))
                             .fields()
                             .get("commands");
                     all.add(new Rights(
@@ -176,20 +177,20 @@ final class WriteAccess implements AutoCloseable {
 
     /** Ends a pause of writes. It also ends by itself, so a failure does no harm. */
     void unpause() {
-        quietly(Command.of("CLIENT", "UNPAUSE"));
+        quietly(NodeCommand.of("CLIENT", "UNPAUSE"));
     }
 
     /** Disconnects the clients of a read-only deployment, so that they look for the other one. A client that waits for a list would take what is replayed. */
     void dismissClients() {
         if (!closed().isEmpty()) {
             quietly(
-                    Command.of("CLIENT", "KILL", "TYPE", "normal"),
-                    Command.of("CLIENT", "KILL", "TYPE", "pubsub"),
-                    Command.of("CLIENT", "UNPAUSE"));
+                    NodeCommand.of("CLIENT", "KILL", "TYPE", "normal"),
+                    NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                    NodeCommand.of("CLIENT", "UNPAUSE"));
         }
     }
 
-    private void quietly(Command... commands) {
+    private void quietly(NodeCommand... commands) {
         for (NodeAddress server : side.last().servers()) {
             try {
                 links.change(Links.each(List.of(server), commands));
@@ -215,12 +216,12 @@ final class WriteAccess implements AutoCloseable {
     }
 
     private void change(Layout layout, Function<Rights, String> rules) {
-        Map<NodeAddress, List<Command>> commands = new HashMap<>();
+        Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
         for (NodeAddress server : layout.servers()) {
             commands.put(
                     server,
                     at(server)
-                            .map(rights -> Command.of(Stream.concat(
+                            .map(rights -> NodeCommand.of(Stream.concat(
                                             Stream.of("ACL", "SETUSER", rights.user()),
                                             Stream.of(rules.apply(rights).split(" ")))
                                     .toArray()))
@@ -231,7 +232,7 @@ final class WriteAccess implements AutoCloseable {
 
     /** Deletes the user of the migration, where it exists. */
     void deleteUser() {
-        side.last().servers().forEach(server -> links.tryAsk(server, Command.of("ACL", "DELUSER", USER)));
+        side.last().servers().forEach(server -> links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER)));
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.app.servers.survey.HiddenKeys;
 import org.clusterarium.app.servers.survey.KeyFormats;
+import org.clusterarium.app.servers.survey.MasterProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -186,7 +186,8 @@ public final class ServerCapabilities {
         long hidden = now.node(target)
                 .flatMap(node -> of(target)
                         .version()
-                        .map(version -> HiddenKeys.at(context.gateway(), addresses.addressOf(target), node, version)))
+                        .map(version ->
+                                MasterProbes.hiddenKeys(context.gateway(), addresses.addressOf(target), node, version)))
                 .orElse(0L);
         if (hidden > 0) {
             throw new RefusedException(PlanObstacle.KEYS_HIDDEN, target, hidden);

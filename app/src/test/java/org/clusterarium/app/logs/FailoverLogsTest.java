@@ -17,7 +17,7 @@ import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.servers.watch.PollPlan;
-import org.clusterarium.app.servers.watch.PollRhythm;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;

@@ -17,7 +17,6 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** A client of a test, for one thread. It knows nothing of the migration's own way to the servers. */
@@ -31,7 +30,7 @@ final class Client implements AutoCloseable {
     }
 
     /** Without an answer, all replies are {@link NodeReply.Unreachable}. */
-    List<NodeReply> send(NodeAddress server, List<Command> commands) {
+    List<NodeReply> send(NodeAddress server, List<NodeCommand> commands) {
         try {
             DirectSocket connection = open.get(server);
             if (connection == null) {
@@ -40,7 +39,7 @@ final class Client implements AutoCloseable {
                 connection.patience(30_000);
             }
             CommandBuffer buffer = new CommandBuffer();
-            commands.forEach(command -> command.writeTo(buffer));
+            commands.forEach(buffer::add);
             connection.write(buffer);
             return connection.replies(commands.size());
         } catch (IOException e) {
@@ -50,7 +49,7 @@ final class Client implements AutoCloseable {
     }
 
     /** Follows MOVED and ASK. The commands have keys of one slot, and the first one decides. */
-    List<NodeReply> route(NodeAddress first, List<Command> commands) {
+    List<NodeReply> route(NodeAddress first, List<NodeCommand> commands) {
         List<NodeReply> replies = send(first, commands);
         for (int i = 0;
                 i < 5
@@ -60,8 +59,8 @@ final class Client implements AutoCloseable {
             NodeAddress other = NodeAddress.of(
                             "127.0.0.1", Integer.parseInt(error.message().replaceAll(".*:", "")))
                     .withoutBus();
-            List<Command> asking =
-                    new ArrayList<>(List.of(Command.of(error.code().equals("ASK") ? "ASKING" : "PING")));
+            List<NodeCommand> asking =
+                    new ArrayList<>(List.of(NodeCommand.of(error.code().equals("ASK") ? "ASKING" : "PING")));
             asking.addAll(commands);
             replies = send(other, asking).subList(1, asking.size());
         }
@@ -70,10 +69,10 @@ final class Client implements AutoCloseable {
 
     /** Tries twice, for the server may have closed the connection. Only for what can be repeated. */
     NodeReply ask(NodeAddress server, Object... words) {
-        NodeReply reply = route(server, List.of(Command.of(words))).getFirst();
+        NodeReply reply = route(server, List.of(NodeCommand.of(words))).getFirst();
         return reply.answered()
                 ? reply
-                : route(server, List.of(Command.of(words))).getFirst();
+                : route(server, List.of(NodeCommand.of(words))).getFirst();
     }
 
     @Override

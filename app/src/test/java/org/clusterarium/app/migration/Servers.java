@@ -22,8 +22,8 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -161,8 +161,8 @@ final class Servers implements AutoCloseable {
 
     /** Sends commands that are separated by semicolons to a server outside a cluster, or one by one to a cluster. All must succeed. */
     void run(String lines) {
-        List<Command> commands = Stream.of(lines.split(";"))
-                .map(line -> Command.of((Object[]) line.strip().split(" ")))
+        List<NodeCommand> commands = Stream.of(lines.split(";"))
+                .map(line -> NodeCommand.of((Object[]) line.strip().split(" ")))
                 .toList();
         NodeAddress master = masters().getFirst();
         List<NodeReply> replies = isCluster
@@ -171,7 +171,7 @@ final class Servers implements AutoCloseable {
                         .toList()
                 : client.send(
                         master,
-                        Stream.concat(commands.stream(), Stream.of(Command.select(0)))
+                        Stream.concat(commands.stream(), Stream.of(Transaction.select(0)))
                                 .toList());
         assertThat(replies).allMatch(NodeReply::isOk);
     }

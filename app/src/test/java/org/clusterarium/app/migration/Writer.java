@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.support.Eventually;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.migration.Command;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -65,8 +65,8 @@ final class Writer implements AutoCloseable {
                 List<NodeReply> replies = client.route(
                         entry,
                         List.of(
-                                Command.of("RPUSH", list(tag), number),
-                                Command.of("WAIT", used.hasReplicas() ? 1 : 0, 200)));
+                                NodeCommand.of("RPUSH", list(tag), number),
+                                NodeCommand.of("WAIT", used.hasReplicas() ? 1 : 0, 200)));
                 if (replies.getFirst() instanceof NodeReply.Whole
                         && replies.getLast() instanceof NodeReply.Whole copies
                         && (copies.value() > 0 || !used.hasReplicas())) {
@@ -84,7 +84,7 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    private Command other(int tag, long number, boolean isCluster) {
+    private NodeCommand other(int tag, long number, boolean isCluster) {
         String own = "{" + tag + "}";
         String any = isCluster ? own : "{" + random.nextInt(TAGS) + "}";
         int few = random.nextInt(4);
@@ -108,7 +108,7 @@ final class Writer implements AutoCloseable {
             "SUNIONSTORE union:" + own + " set:" + own + " set:" + any,
             "EVAL redis.call('incr',KEYS[1]);redis.call('rpush',KEYS[2],'s') 2 count:" + own + " queue:" + any,
         };
-        return Command.of((Object[]) lines[random.nextInt(lines.length)].split(" "));
+        return NodeCommand.of((Object[]) lines[random.nextInt(lines.length)].split(" "));
     }
 
     /** After {@link #close}: the side has every acknowledged write once, and in order. */

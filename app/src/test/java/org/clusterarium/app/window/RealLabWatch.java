@@ -10,7 +10,7 @@ import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.servers.watch.PollPlan;
-import org.clusterarium.app.servers.watch.PollRhythm;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.app.servers.watch.SentinelWatch;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;

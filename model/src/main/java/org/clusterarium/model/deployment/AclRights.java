@@ -138,8 +138,7 @@ public final class AclRights {
     }
 
     private static NodeCommand command(String text) {
-        String[] words = text.split(" ");
-        return NodeCommand.of(words[0], List.of(words).subList(1, words.length).toArray(String[]::new));
+        return NodeCommand.of((Object[]) text.split(" "));
     }
 
     /**

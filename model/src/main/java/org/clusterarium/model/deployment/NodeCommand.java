@@ -45,6 +45,11 @@ public final class NodeCommand {
     private final String name;
     private final String subcommand;
 
+    /** An argument that need not be text, such as a key. */
+    public interface Word {
+        byte[] bytes();
+    }
+
     /** @param arguments belong to the command from now on */
     private NodeCommand(List<byte[]> arguments) {
         this.arguments = arguments;
@@ -66,14 +71,20 @@ public final class NodeCommand {
     }
 
     /**
-     * The same for a list of words, the name first.
+     * A command of words of any type. Arrays of bytes are not copied, so the caller must not change them.
      *
-     * @throws IllegalArgumentException if the name is missing or empty
+     * @param words the name first: arrays of bytes, {@link Word}s, or objects whose text is the word, such as numbers
      */
-    public static NodeCommand of(List<String> words) {
-        return ofBytes(words.stream()
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toList());
+    public static NodeCommand of(Object... words) {
+        List<byte[]> all = new ArrayList<>(words.length);
+        for (Object word : words) {
+            if (word instanceof byte[] bytes) {
+                all.add(bytes);
+            } else {
+                all.add(word instanceof Word own ? own.bytes() : word.toString().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return new NodeCommand(all);
     }
 
     /**
@@ -146,8 +157,9 @@ public final class NodeCommand {
         return buffer.toBytes();
     }
 
-    void writeTo(CommandBuffer buffer) {
-        buffer.add(arguments);
+    /** The argument at a position; 0 is the name. It is no copy, so the caller must not change it. */
+    public byte[] word(int position) {
+        return arguments.get(position);
     }
 
     /** The argument at a position (0 is the name) as text, empty if there are fewer. */
@@ -223,13 +235,8 @@ public final class NodeCommand {
 
         /** Adds a command. */
         public void add(NodeCommand command) {
-            command.writeTo(this);
-        }
-
-        /** Adds a command of these words, the name first. */
-        void add(List<byte[]> words) {
-            begin(words.size());
-            for (byte[] word : words) {
+            begin(command.size());
+            for (byte[] word : command.arguments) {
                 word(word);
             }
         }

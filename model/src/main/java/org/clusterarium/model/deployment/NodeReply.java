@@ -57,17 +57,6 @@ public sealed interface NodeReply {
         public Sequence {
             items = List.copyOf(items);
         }
-
-        @Override
-        public List<byte[]> texts() {
-            List<byte[]> texts = new ArrayList<>();
-            for (NodeReply item : items) {
-                if (item instanceof Text) {
-                    texts.add(((Text) item).bytes());
-                }
-            }
-            return texts;
-        }
     }
 
     /** The node answered with an error, such as {@code CLUSTERDOWN The cluster is down}. */
@@ -121,15 +110,15 @@ public sealed interface NodeReply {
 
     /** What was said instead of the answer that was hoped for, in words. */
     default String complaint() {
-        if (this instanceof Failure) {
-            return ((Failure) this).message();
+        if (this instanceof Failure failure) {
+            return failure.message();
         }
-        return this instanceof Unreachable ? ((Unreachable) this).reason() : "an answer of another kind";
+        return this instanceof Unreachable lost ? lost.reason() : "an answer of another kind";
     }
 
     /** The reply as text if it is one; maybe of several lines. */
     default Optional<String> text() {
-        return this instanceof Text ? Optional.of(((Text) this).utf8()) : Optional.empty();
+        return this instanceof Text text ? Optional.of(text.utf8()) : Optional.empty();
     }
 
     /** The text as it came, empty for a reply of another kind. Use it only to compare, to send it to a server again, or for JSON. */
@@ -158,6 +147,12 @@ public sealed interface NodeReply {
 
     /** The texts of an array, such as the names of keys; empty for a reply of another kind. */
     default List<byte[]> texts() {
-        return List.of();
+        List<byte[]> texts = new ArrayList<>(items().size());
+        for (NodeReply item : items()) {
+            if (item instanceof Text text) {
+                texts.add(text.bytes());
+            }
+        }
+        return texts;
     }
 }

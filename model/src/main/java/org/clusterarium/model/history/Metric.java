@@ -80,9 +80,7 @@ public enum Metric {
 
     private OptionalDouble reading(InfoReply info) {
         if (this == KEYS) {
-            return OptionalDouble.of(info.keysByDatabase().values().stream()
-                    .mapToLong(Long::longValue)
-                    .sum());
+            return OptionalDouble.of(info.keys());
         }
         double sum = 0;
         for (String field : fields) {

@@ -2,10 +2,12 @@ package org.clusterarium.model.key;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.keyspace.KeyType;
@@ -31,18 +33,9 @@ public final class KeyQuestions {
 
     /** @param arguments behind the key: texts, numbers or bytes */
     static NodeCommand command(String name, KeyId key, Object... arguments) {
-        List<byte[]> all = new ArrayList<>();
-        for (String word : name.split(" ")) {
-            all.add(word.getBytes(StandardCharsets.UTF_8));
-        }
-        all.add(key.bytes());
-        for (Object argument : arguments) {
-            all.add(
-                    argument instanceof byte[] bytes
-                            ? bytes
-                            : String.valueOf(argument).getBytes(StandardCharsets.UTF_8));
-        }
-        return NodeCommand.ofBytes(all);
+        return NodeCommand.of(Stream.of(name.split(" "), new Object[] {key.bytes()}, arguments)
+                .flatMap(Arrays::stream)
+                .toArray());
     }
 
     /** Bytes, estimated from some of the elements. */

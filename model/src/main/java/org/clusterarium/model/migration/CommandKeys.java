@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.investigate.KeyPlaces;
 
@@ -63,7 +64,7 @@ public final class CommandKeys {
     }
 
     /** The keys that it reads or writes; none for commands such as FLUSHALL. */
-    public List<Key> of(int database, Command command) {
+    public List<Key> of(int database, NodeCommand command) {
         String name = command.name();
         Range range = ranges.get(name);
         List<Key> keys = new ArrayList<>(2);
@@ -92,7 +93,7 @@ public final class CommandKeys {
     }
 
     /** Positions of the words that follow an option. */
-    private static List<Integer> after(Command command, String option) {
+    private static List<Integer> after(NodeCommand command, String option) {
         int firstOption = command.name().equals("COPY") ? 3 : 2;
         return IntStream.range(firstOption, command.size() - 1)
                 .filter(position -> command.text(position).equalsIgnoreCase(option))
@@ -101,18 +102,18 @@ public final class CommandKeys {
     }
 
     /** One command for each key, where that has the same effect; otherwise the command itself. */
-    static List<Command> split(Command command) {
-        List<Command> parts = new ArrayList<>();
+    static List<NodeCommand> split(NodeCommand command) {
+        List<NodeCommand> parts = new ArrayList<>();
         switch (command.name()) {
             case "DEL", "UNLINK" -> {
                 for (int i = 1; i < command.size(); i++) {
-                    parts.add(Command.of("UNLINK", command.word(i)));
+                    parts.add(NodeCommand.of("UNLINK", command.word(i)));
                 }
             }
             // a master only passes MSETNX on if it has set all keys
             case "MSET", "MSETNX" -> {
                 for (int i = 1; i + 1 < command.size(); i += 2) {
-                    parts.add(Command.of("SET", command.word(i), command.word(i + 1)));
+                    parts.add(NodeCommand.of("SET", command.word(i), command.word(i + 1)));
                 }
             }
             default -> parts.add(command);

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Transaction.Write;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -155,10 +157,10 @@ public final class Replay {
      * @param keys as {@link CommandKeys#of} finds them; at least one
      * @param mayExpire whether the target has keys that expire: one may be gone there, although the source still had it
      */
-    public void accept(int stream, Position position, Command command, List<Key> keys, boolean mayExpire) {
-        List<Command> parts = CommandKeys.split(command);
+    public void accept(int stream, Position position, NodeCommand command, List<Key> keys, boolean mayExpire) {
+        List<NodeCommand> parts = CommandKeys.split(command);
         BitSet touched = new BitSet();
-        for (Command part : parts) {
+        for (NodeCommand part : parts) {
             List<Key> own = parts.size() == 1 ? keys : List.of(Key.of(position.database(), part.word(1)));
             List<Key> due = new ArrayList<>(own.size());
             for (Key key : own) {
@@ -201,12 +203,13 @@ public final class Replay {
             return;
         }
         if (mayExpire && !name.equals("UNLINK") && !isOverwriting(write.command())) {
-            write.keys().forEach(key -> slot.add(new Write(key.database(), Command.of("EXISTS", key), List.of(key))));
+            write.keys()
+                    .forEach(key -> slot.add(new Write(key.database(), NodeCommand.of("EXISTS", key), List.of(key))));
         }
         slot.add(write);
     }
 
-    private static boolean isOverwriting(Command command) {
+    private static boolean isOverwriting(NodeCommand command) {
         return command.name().equals("SET")
                 && (command.size() == 3
                         || command.size() == 5 && command.text(3).equals("PXAT"));
@@ -253,7 +256,7 @@ public final class Replay {
      * @param stream of the master that answered, or {@link #NO_STREAM}
      * @param position of that stream at the moment of the answer
      */
-    public void copied(Key key, List<Command> value, int stream, long position) {
+    public void copied(Key key, List<NodeCommand> value, int stream, long position) {
         SlotState slot = changing(slotOf(key));
         value.forEach(command -> slot.add(new Write(key.database(), command, List.of())));
         stale.remove(key);

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Transaction.Write;
 
 /**
  * What the target has of one slot. Its {@linkplain PositionKeys position key} has these fields:
@@ -153,12 +155,12 @@ final class SlotState {
         if (!changedFields.isEmpty()) {
             List<Object> words = new ArrayList<>(List.of("HSET", key));
             changedFields.forEach((field, value) -> words.addAll(List.of(new Key(0, field), value)));
-            all.add(new Write(0, Command.of(words.toArray()), List.of()));
+            all.add(new Write(0, NodeCommand.of(words.toArray()), List.of()));
         }
         if (!removedFields.isEmpty()) {
             List<Object> words = new ArrayList<>(List.of("HDEL", key));
             removedFields.forEach(field -> words.add(new Key(0, field)));
-            all.add(new Write(0, Command.of(words.toArray()), List.of()));
+            all.add(new Write(0, NodeCommand.of(words.toArray()), List.of()));
         }
         writes.clear();
         changedFields.clear();

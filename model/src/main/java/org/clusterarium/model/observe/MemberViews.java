@@ -2,7 +2,6 @@ package org.clusterarium.model.observe;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -173,14 +172,8 @@ public final class MemberViews {
 
         private static ClusterTopology judged(ClusterTopology view, Set<NodeId> alive) {
             return view.with(view.nodes().stream()
-                    .map(node -> alive.contains(node.id()) ? node : dead(node))
+                    .map(node -> alive.contains(node.id()) ? node : node.with(NodeFlag.FAIL, true))
                     .toList());
-        }
-
-        private static ClusterNode dead(ClusterNode node) {
-            Set<NodeFlag> flags = EnumSet.of(NodeFlag.FAIL);
-            flags.addAll(node.flags());
-            return node.withFlags(flags);
         }
     }
 

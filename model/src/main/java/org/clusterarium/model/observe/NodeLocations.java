@@ -58,9 +58,7 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
         List<NodeRoute> ways = new ArrayList<>();
         members.values().stream()
                 .filter(node -> node.address().port() > 0)
-                .sorted(Comparator.comparing(
-                                (ClusterNode node) -> node.address().host())
-                        .thenComparing(node -> node.address().port()))
+                .sorted(Comparator.comparing(ClusterNode::address, NodeAddress.BY_HOST_AND_PORT))
                 .forEach(node -> ways.add(new NodeRoute(
                         node.id(), node.address().withoutBus(), Optional.ofNullable(found.get(node.id())))));
         return ways;

@@ -45,7 +45,7 @@ public record NodeObservation(
             NodeInfo info,
             ClusterInfo cluster,
             double opsPerSecond) {
-        this(address, timeMicros, view, info, cluster, opsPerSecond, "", timeMicros, selfIn(view));
+        this(address, timeMicros, view, info, cluster, opsPerSecond, "", timeMicros, view.myself());
     }
 
     /** Of a server outside a cluster. */
@@ -59,7 +59,7 @@ public record NodeObservation(
         ClusterTopology topology = view.topology();
         ClusterInfo health = ReplicationView.health(info);
         return new NodeObservation(
-                address, timeMicros, topology, info, health, opsPerSecond, runId, timeMicros, selfIn(topology));
+                address, timeMicros, topology, info, health, opsPerSecond, runId, timeMicros, topology.myself());
     }
 
     /** Those whose view tells what is true now. */
@@ -85,21 +85,17 @@ public record NodeObservation(
                         new ClusterTopology(Shape.GROUPS, answer.view().nodes()));
     }
 
-    private static Optional<ClusterNode> selfIn(ClusterTopology view) {
-        return view.myself();
-    }
-
     NodeObservation withView(ClusterTopology newView) {
         return new NodeObservation(
-                address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, selfIn(newView));
+                address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, newView.myself());
     }
 
-    /** What it knows of the others as before, and newer figures. */
     /** The same after the node has shown, maybe later, that it lives and that nothing has changed. */
     public NodeObservation aliveAt(long micros) {
         return micros > timeMicros ? withFigures(micros, info, opsPerSecond) : this;
     }
 
+    /** The same view with newer figures. */
     NodeObservation withFigures(long newMicros, NodeInfo newInfo, double newOpsPerSecond) {
         return new NodeObservation(
                 address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self);

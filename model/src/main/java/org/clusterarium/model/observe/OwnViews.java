@@ -63,7 +63,7 @@ public final class OwnViews {
         }
         List<ClusterNode> nodes = words.nodes().stream()
                 .map(ClusterNode::withoutTimes)
-                .map(node -> node.has(NodeFlag.MYSELF) ? SnapshotAssembler.describedBy(node, node.openSlots()) : node)
+                .map(node -> node.has(NodeFlag.MYSELF) ? node.with(NodeFlag.MYSELF, false) : node)
                 .map(node -> known.computeIfAbsent(node, itself -> itself))
                 .toList();
         if (old != null && has(old.view(), nodes)) {

@@ -1,7 +1,6 @@
 package org.clusterarium.model.observe;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,41 +86,22 @@ public final class ReplicationAssembler {
     private void remember(ClusterNode node) {
         NodeId id = aliases.getOrDefault(node.id(), node.id());
         if (id.equals(node.id())) {
-            remembered.put(id, as(node, flagsWithout(node, NodeFlag.MYSELF)));
+            remembered.put(id, as(node, false));
         }
     }
 
     private List<ClusterNode> nodesAround(NodeId self) {
         return remembered.values().stream()
-                .map(node -> {
-                    Set<NodeFlag> flags = flagsWithout(node, NodeFlag.MYSELF);
-                    if (node.id().equals(self)) {
-                        flags.add(NodeFlag.MYSELF);
-                    }
-                    return as(node, flags);
-                })
+                .map(node -> as(node, node.id().equals(self)))
                 .toList();
     }
 
-    private ClusterNode as(ClusterNode node, Set<NodeFlag> flags) {
-        return new ClusterNode(
-                node.id(),
-                node.address(),
-                node.hostname(),
-                flags,
-                node.masterId().map(master -> aliases.getOrDefault(master, master)),
-                0,
-                0,
-                0,
-                true,
-                node.slots(),
-                List.of());
-    }
-
-    private static Set<NodeFlag> flagsWithout(ClusterNode node, NodeFlag flag) {
-        Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
-        flags.addAll(node.flags());
-        flags.remove(flag);
-        return flags;
+    /** The node with the usual name of its master. */
+    private ClusterNode as(ClusterNode node, boolean isSelf) {
+        return node.masterId()
+                .map(aliases::get)
+                .map(node::asReplicaOf)
+                .orElse(node)
+                .with(NodeFlag.MYSELF, isSelf);
     }
 }

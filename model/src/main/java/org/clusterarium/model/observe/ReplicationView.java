@@ -1,11 +1,9 @@
 package org.clusterarium.model.observe;
 
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -29,14 +27,10 @@ final class ReplicationView {
         boolean replica = !info.masterAddress().host().isEmpty();
         shape = replica || !replicas.isEmpty() ? Shape.REPLICATION : Shape.STANDALONE;
         if (replica) {
-            add(info.masterAddress(), EnumSet.of(NodeFlag.MASTER), Optional.empty());
+            add(node(info.masterAddress(), Optional.empty()));
         }
-        NodeId own = AddressId.of(self);
-        replicas.forEach(address -> add(address, EnumSet.of(NodeFlag.REPLICA), Optional.of(own)));
-        add(
-                self,
-                EnumSet.of(NodeFlag.MYSELF, replica ? NodeFlag.REPLICA : NodeFlag.MASTER),
-                replica ? Optional.of(AddressId.of(info.masterAddress())) : Optional.empty());
+        replicas.forEach(address -> add(node(address, Optional.of(self))));
+        add(node(self, Optional.of(info.masterAddress()).filter(any -> replica)).with(NodeFlag.MYSELF, true));
     }
 
     ClusterTopology topology() {
@@ -45,13 +39,17 @@ final class ReplicationView {
 
     /** A server outside a cluster is well unless it is a replica without its master. */
     static ClusterInfo health(NodeInfo info) {
-        return new ClusterInfo(info.master() || info.masterLinkUp(), 0, 0, 0, 0, 0, 0, 0, 0, Map.of(), Map.of());
+        return new ClusterInfo(info.master() || info.masterLinkUp(), 0, Map.of());
     }
 
-    private void add(NodeAddress address, Set<NodeFlag> flags, Optional<NodeId> master) {
-        NodeId id = AddressId.of(address);
-        nodes.put(
-                id,
-                new ClusterNode(id, address.withoutBus(), "", flags, master, 0, 0, 0, true, SlotSet.EMPTY, List.of()));
+    /** A server outside a cluster. */
+    static ClusterNode node(NodeAddress address, Optional<NodeAddress> master) {
+        NodeFlag role = master.isPresent() ? NodeFlag.REPLICA : NodeFlag.MASTER;
+        return ClusterNode.of(
+                AddressId.of(address), address.withoutBus(), role, master.map(AddressId::of), SlotSet.EMPTY);
+    }
+
+    private void add(ClusterNode node) {
+        nodes.put(node.id(), node);
     }
 }

@@ -1,16 +1,13 @@
 package org.clusterarium.model.observe;
 
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterInfo;
-import org.clusterarium.model.parse.ClusterShardsParser;
 import org.clusterarium.model.parse.ClusterSlotsParser;
 import org.clusterarium.model.parse.ShardReply;
 import org.clusterarium.model.topology.ClusterNode;
@@ -42,7 +39,7 @@ final class RestrictedView {
 
     private Optional<ClusterTopology> view(NodeReply shards, NodeReply slots) {
         if (shards instanceof NodeReply.Sequence) {
-            return Optional.of(ShardReply.topology(ClusterShardsParser.parse(shards)));
+            return Optional.of(ShardReply.topology(ShardReply.parse(shards)));
         }
         return slots instanceof NodeReply.Sequence
                 ? Optional.of(ClusterSlotsParser.parse(slots, address))
@@ -56,35 +53,17 @@ final class RestrictedView {
     /** A node that does not tell its id is taken for the one that announces the address. */
     private ClusterTopology markSelf(ClusterTopology view, Optional<String> id) {
         return view.with(view.nodes().stream()
-                .map(node -> {
-                    boolean self = id.map(node.id().value()::equals)
-                            .orElse(node.address().hostAndPort().equals(address.hostAndPort()));
-                    return self ? asSelf(node) : node;
-                })
+                .map(node -> node.with(
+                        NodeFlag.MYSELF,
+                        id.map(node.id().value()::equals)
+                                .orElse(node.address().hostAndPort().equals(address.hostAndPort()))))
                 .toList());
-    }
-
-    private static ClusterNode asSelf(ClusterNode node) {
-        Set<NodeFlag> flags = EnumSet.copyOf(node.flags());
-        flags.add(NodeFlag.MYSELF);
-        return node.withFlags(flags);
     }
 
     /** What CLUSTER INFO would probably say. */
     static ClusterInfo stateOf(ClusterTopology view) {
-        int assigned = view.assignedSlots().size();
-        int covered = view.coveredSlots().size();
-        return new ClusterInfo(
-                covered == HashSlot.COUNT,
-                assigned,
-                covered,
-                0,
-                assigned - covered,
-                view.nodes().size(),
-                view.masters().size(),
-                view.nodes().stream().mapToLong(ClusterNode::configEpoch).max().orElse(0),
-                0,
-                Map.of(),
-                Map.of());
+        long epoch =
+                view.nodes().stream().mapToLong(ClusterNode::configEpoch).max().orElse(0);
+        return new ClusterInfo(view.coveredSlots().size() == HashSlot.COUNT, epoch, Map.of());
     }
 }

@@ -83,23 +83,12 @@ public final class SentinelReader {
         for (Map.Entry<String, Map<String, String>> master : masters.entrySet()) {
             NodeReply replicas = details.get(next++);
             NodeReply sentinels = details.get(next++);
-            if (replicas instanceof NodeReply.Sequence && sentinels instanceof NodeReply.Sequence) {
-                add(master, replicas, sentinels, reports);
+            try {
+                reports.put(master.getKey(), SentinelReplyParser.master(master.getValue(), replicas, sentinels));
+            } catch (MalformedReplyException unreadable) {
+                // this master is left out until the next poll
             }
         }
         return List.copyOf(reports.values());
-    }
-
-    /** A master whose details cannot be read is left out until the next time. */
-    private static void add(
-            Map.Entry<String, Map<String, String>> master,
-            NodeReply replicas,
-            NodeReply sentinels,
-            Map<String, MasterReport> reports) {
-        try {
-            reports.put(master.getKey(), SentinelReplyParser.master(master.getValue(), replicas, sentinels));
-        } catch (MalformedReplyException unreadable) {
-            reports.remove(master.getKey());
-        }
     }
 }

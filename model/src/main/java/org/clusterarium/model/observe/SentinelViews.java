@@ -1,11 +1,9 @@
 package org.clusterarium.model.observe;
 
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -60,22 +58,8 @@ public final class SentinelViews {
     }
 
     private static ClusterNode node(InstanceReport server, NodeFlag role, Optional<NodeId> master) {
-        Set<NodeFlag> flags = EnumSet.of(role);
-        if (server.state() != DownState.UP) {
-            flags.add(NodeFlag.FAIL);
-        }
-        return new ClusterNode(
-                AddressId.of(server.address()),
-                server.address(),
-                "",
-                flags,
-                master,
-                0,
-                0,
-                0,
-                true,
-                SlotSet.EMPTY,
-                List.of());
+        return ClusterNode.of(AddressId.of(server.address()), server.address(), role, master, SlotSet.EMPTY)
+                .with(NodeFlag.FAIL, server.state() != DownState.UP);
     }
 
     /**

@@ -1,7 +1,6 @@
 package org.clusterarium.model.observe;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ import org.clusterarium.model.observe.Surroundings.NodeProcess;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeFlag;
@@ -84,10 +82,11 @@ public final class SnapshotAssembler {
         best.get().view().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.HANDSHAKE) && !node.has(NodeFlag.NOADDR))
                 .forEach(node -> nodes.put(node.id(), node));
-        byId.forEach((id, observation) ->
-                observation.self().ifPresent(self -> nodes.merge(id, self, SnapshotAssembler::withOwnKnowledge)));
-        // who is in a cluster knows who else is: a node that is missing there was removed, though its process may live
-        // on
+        // only a node itself knows which of its slots are open; its own view may lack its address
+        byId.forEach((id, observation) -> observation
+                .self()
+                .ifPresent(self -> nodes.merge(id, self, (believed, own) -> believed.withOpenSlots(own.openSlots()))));
+        // a node that the members do not list was removed, though its process may still run
         boolean knowsOthers = best.get().view().nodes().size() > 1;
         previous.nodes().stream()
                 .filter(node -> !knowsOthers && around.processes().containsKey(node.id()))
@@ -95,7 +94,7 @@ public final class SnapshotAssembler {
         return new ClusterTopology(
                 Shape.together(recent.stream().map(NodeObservation::shape)),
                 nodes.values().stream()
-                        .map(node -> describedBy(node, node.openSlots()))
+                        .map(node -> node.with(NodeFlag.MYSELF, false))
                         .map(node -> sharingSlots(node, previous))
                         .toList());
     }
@@ -104,19 +103,6 @@ public final class SnapshotAssembler {
     private static ClusterNode sharingSlots(ClusterNode node, ClusterTopology previous) {
         SlotSet before = previous.slotsOf(node.id());
         return before.equals(node.slots()) ? node.withSlots(before) : node;
-    }
-
-    /** Only a node itself knows which of its slots are open; its address is empty in its own view until another node met it. */
-    private static ClusterNode withOwnKnowledge(ClusterNode believed, ClusterNode self) {
-        return describedBy(believed, self.openSlots());
-    }
-
-    /** The node without the mark of who said so. */
-    static ClusterNode describedBy(ClusterNode node, List<OpenSlot> openSlots) {
-        Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
-        flags.addAll(node.flags());
-        flags.remove(NodeFlag.MYSELF);
-        return node.withFlags(flags).withOpenSlots(openSlots);
     }
 
     private static NodeStatus status(

@@ -7,23 +7,23 @@ import org.clusterarium.model.topology.BusLink;
 
 /** Reads CLUSTER LINKS, in RESP2 or RESP3; unknown fields are ignored. */
 public final class ClusterLinksParser {
-    private static final ReplyReader READER = new ReplyReader("CLUSTER LINKS");
+    private static final FieldReader FIELD = new FieldReader("CLUSTER LINKS", 0);
 
     private ClusterLinksParser() {}
 
     /** @throws MalformedReplyException naming the reason */
     public static List<BusLink> parse(NodeReply reply) {
-        return READER.items("reply", reply).stream()
+        return FIELD.items("reply", reply).stream()
                 .map(ClusterLinksParser::link)
                 .toList();
     }
 
     private static BusLink link(NodeReply reply) {
-        Map<String, NodeReply> fields = READER.fields("link", reply);
+        Map<String, NodeReply> fields = FIELD.fields("link", reply);
         return new BusLink(
-                READER.field().nodeId(ReplyReader.text(fields, "node")),
-                ReplyReader.text(fields, "direction").equals("to"),
-                READER.number("create-time", fields.get("create-time")),
-                READER.number("send-buffer-used", fields.get("send-buffer-used")));
+                FIELD.nodeId(FieldReader.text(fields, "node")),
+                FieldReader.text(fields, "direction").equals("to"),
+                FIELD.number("create-time", fields.get("create-time")),
+                FIELD.number("send-buffer-used", fields.get("send-buffer-used")));
     }
 }

@@ -1,7 +1,6 @@
 package org.clusterarium.model.parse;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +38,8 @@ public final class ClusterSlotsParser {
      */
     public static ClusterTopology parse(NodeReply reply, NodeAddress asked) {
         ClusterSlotsParser parser = new ClusterSlotsParser();
-        for (NodeReply range : items(reply)) {
-            parser.range(items(range), asked);
+        for (NodeReply range : FIELD.items("reply", reply)) {
+            parser.range(FIELD.items("range", range), asked);
         }
         List<ClusterNode> nodes = new ArrayList<>();
         parser.addresses.forEach((id, address) -> nodes.add(parser.node(id, address)));
@@ -51,26 +50,22 @@ public final class ClusterSlotsParser {
         if (parts.size() <= FIRST_NODE) {
             throw FIELD.malformed("a range without a node");
         }
-        int first = FIELD.slot(number(parts.get(0)));
-        int last = FIELD.slot(number(parts.get(1)));
-        if (first > last) {
-            throw FIELD.malformed("slot range runs backwards: " + first + "-" + last);
-        }
+        SlotRange range = FIELD.range(FIELD.number("slot", parts.get(0)), FIELD.number("slot", parts.get(1)));
         NodeId master = member(parts.get(FIRST_NODE), asked);
-        owned.computeIfAbsent(master, unseen -> new ArrayList<>()).add(new SlotRange(first, last));
+        owned.computeIfAbsent(master, unseen -> new ArrayList<>()).add(range);
         for (NodeReply replica : parts.subList(FIRST_NODE + 1, parts.size())) {
             masters.put(member(replica, asked), master);
         }
     }
 
     private NodeId member(NodeReply reply, NodeAddress asked) {
-        List<NodeReply> parts = items(reply);
+        List<NodeReply> parts = FIELD.items("node", reply);
         if (parts.size() < 3) {
             throw FIELD.malformed("a node needs address, port and id");
         }
         String told = parts.get(0).text().orElse("");
         NodeId id = FIELD.nodeId(parts.get(2).text().orElse(""));
-        int port = FIELD.port("port", Long.toString(number(parts.get(1))));
+        int port = FIELD.port("port", FIELD.number("port", parts.get(1)));
         addresses.put(id, new NodeAddress(host(told, parts, asked), port, 0));
         return id;
     }
@@ -80,42 +75,14 @@ public final class ClusterSlotsParser {
         if (!told.isEmpty() && !told.equals("?")) {
             return AnnouncedHost.of(told);
         }
-        List<NodeReply> more = parts.size() > 3 ? items(parts.get(3)) : List.of();
-        for (int i = 0; i + 1 < more.size(); i += 2) {
-            if (more.get(i).text().filter("ip"::equals).isPresent()) {
-                return AnnouncedHost.of(more.get(i + 1).text().orElse(""));
-            }
-        }
-        return asked.host();
+        NodeReply ip = parts.size() > 3 ? parts.get(3).fields().get("ip") : null;
+        return ip == null ? asked.host() : AnnouncedHost.of(ip.text().orElse(""));
     }
 
     private ClusterNode node(NodeId id, NodeAddress address) {
         NodeId master = masters.get(id);
-        return new ClusterNode(
-                id,
-                address,
-                "",
-                EnumSet.of(master == null ? NodeFlag.MASTER : NodeFlag.REPLICA),
-                Optional.ofNullable(master),
-                0,
-                0,
-                0,
-                true,
-                SlotSet.ofRanges(owned.getOrDefault(id, List.of())),
-                List.of());
-    }
-
-    private static List<NodeReply> items(NodeReply reply) {
-        if (reply instanceof NodeReply.Sequence) {
-            return ((NodeReply.Sequence) reply).items();
-        }
-        throw FIELD.malformed("not an array");
-    }
-
-    private static long number(NodeReply reply) {
-        if (reply instanceof NodeReply.Whole) {
-            return ((NodeReply.Whole) reply).value();
-        }
-        throw FIELD.malformed("not a number");
+        NodeFlag role = master == null ? NodeFlag.MASTER : NodeFlag.REPLICA;
+        return ClusterNode.of(
+                id, address, role, Optional.ofNullable(master), SlotSet.ofRanges(owned.getOrDefault(id, List.of())));
     }
 }

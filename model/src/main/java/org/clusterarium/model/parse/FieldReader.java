@@ -1,9 +1,19 @@
 package org.clusterarium.model.parse;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.jspecify.annotations.Nullable;
 
-/** Reads words of one line; what cannot be read is reported with that line. */
+/**
+ * Reads the fields of a reply: words of a line, or items of nested arrays. Each method throws a {@link MalformedReplyException} that names the reply.
+ *
+ * @param line 1 for the first line, 0 for a reply without lines
+ */
 public record FieldReader(String what, int line) {
     private static final int MAX_PORT = 65_535;
 
@@ -27,7 +37,10 @@ public record FieldReader(String what, int line) {
     }
 
     int port(String name, String word) {
-        long port = number(name, word);
+        return port(name, number(name, word));
+    }
+
+    int port(String name, long port) {
         if (port < 0 || port > MAX_PORT) {
             throw malformed(name + " is outside 0 … " + MAX_PORT + ": " + port);
         }
@@ -43,6 +56,53 @@ public record FieldReader(String what, int line) {
             throw malformed("slot is outside 0 … " + (HashSlot.COUNT - 1) + ": " + slot);
         }
         return (int) slot;
+    }
+
+    SlotRange range(long first, long last) {
+        if (slot(first) > slot(last)) {
+            throw malformed("slot range runs backwards: " + first + "-" + last);
+        }
+        return new SlotRange((int) first, (int) last);
+    }
+
+    List<NodeReply> items(String name, @Nullable NodeReply reply) {
+        if (reply instanceof NodeReply.Sequence sequence) {
+            return sequence.items();
+        }
+        if (reply instanceof NodeReply.Failure failure) {
+            throw malformed("the node answered with an error: " + failure.message());
+        }
+        throw malformed(name + " is missing or not an array");
+    }
+
+    Map<String, NodeReply> fields(String name, NodeReply reply) {
+        List<NodeReply> items = items(name, reply);
+        if (items.size() % 2 != 0) {
+            throw malformed(name + " must be pairs of name and value, found " + items.size() + " items");
+        }
+        Map<String, NodeReply> fields = new LinkedHashMap<>();
+        for (int i = 0; i < items.size(); i += 2) {
+            fields.put(
+                    items.get(i).name().orElseThrow(() -> malformed(name + " has a field without a name")),
+                    items.get(i + 1));
+        }
+        return fields;
+    }
+
+    long number(String name, @Nullable NodeReply reply) {
+        if (reply instanceof NodeReply.Whole whole) {
+            return whole.value();
+        }
+        if (reply instanceof NodeReply.Text text) {
+            return number(name, text.utf8());
+        }
+        throw malformed(name + " is not a number");
+    }
+
+    /** Empty for a field that is missing or no text. */
+    static String text(Map<String, NodeReply> fields, String name) {
+        NodeReply reply = fields.get(name);
+        return reply == null ? "" : reply.name().orElse("");
     }
 
     /** A server's answer, or a file, does not have the form it must have. The message names what was read, the line and the reason. */

@@ -36,9 +36,12 @@ public record InfoReply(Map<String, String> fields) {
 
     /** Empty if the field is missing or is no whole number. */
     public OptionalLong number(String name) {
+        return whole(fields.getOrDefault(name, ""));
+    }
+
+    private static OptionalLong whole(String value) {
         try {
-            String value = fields.get(name);
-            return value == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
+            return value.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
         } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
@@ -90,6 +93,11 @@ public record InfoReply(Map<String, String> fields) {
         return keys;
     }
 
+    /** Keys of all databases. */
+    public long keys() {
+        return keysByDatabase().values().stream().mapToLong(Long::longValue).sum();
+    }
+
     /** Whether some key has a time to live. */
     public boolean hasVolatileKeys() {
         return keysByDatabase().keySet().stream()
@@ -98,16 +106,7 @@ public record InfoReply(Map<String, String> fields) {
 
     /** Value of {@code name=} in a field like {@code db0:keys=3,expires=0}; empty if there is none. */
     public OptionalLong part(String field, String name) {
-        for (String pair : fields.getOrDefault(field, "").split(",")) {
-            if (pair.startsWith(name + "=")) {
-                try {
-                    return OptionalLong.of(Long.parseLong(pair.substring(name.length() + 1)));
-                } catch (NumberFormatException e) {
-                    return OptionalLong.empty();
-                }
-            }
-        }
-        return OptionalLong.empty();
+        return whole(word(fields.getOrDefault(field, ""), name));
     }
 
     /** Reads the reply to INFO. A reply of another kind, such as an error, has no fields. */

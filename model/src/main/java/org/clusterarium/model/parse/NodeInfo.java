@@ -68,9 +68,7 @@ public record NodeInfo(
         return new NodeInfo(
                 version(info),
                 master,
-                info.keysByDatabase().values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum(),
+                info.keys(),
                 info.number("used_memory").orElse(0),
                 info.number("maxmemory").orElse(0),
                 info.number("total_commands_processed").orElse(0),

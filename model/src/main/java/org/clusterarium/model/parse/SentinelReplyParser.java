@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.ReplicaReport;
  * yet, read as 0 or nothing.
  */
 public final class SentinelReplyParser {
-    private static final ReplyReader READER = new ReplyReader("SENTINEL");
+    private static final FieldReader FIELD = new FieldReader("SENTINEL", 0);
     private static final String UNKNOWN = "?";
 
     private SentinelReplyParser() {}
@@ -70,23 +70,18 @@ public final class SentinelReplyParser {
 
     /** What SENTINEL GET-MASTER-ADDR-BY-NAME tells; empty if the name is unknown. */
     public static Optional<NodeAddress> address(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence pair && pair.items().size() == 2
-                ? pair.items()
-                        .get(0)
-                        .text()
-                        .flatMap(host -> pair.items()
-                                .get(1)
-                                .text()
-                                .map(port ->
-                                        new NodeAddress(host, READER.field().port("port", port), 0)))
+        List<String> pair =
+                reply.items().stream().flatMap(item -> item.text().stream()).toList();
+        return pair.size() == 2
+                ? Optional.of(new NodeAddress(pair.get(0), FIELD.port("port", pair.get(1)), 0))
                 : Optional.empty();
     }
 
     private static List<Map<String, String>> instances(NodeReply reply) {
-        return READER.items("reply", reply).stream()
+        return FIELD.items("reply", reply).stream()
                 .map(item -> {
                     Map<String, String> fields = new LinkedHashMap<>();
-                    READER.fields("instance", item)
+                    FIELD.fields("instance", item)
                             .forEach((name, value) ->
                                     fields.put(name, value.name().orElse("")));
                     return fields;
@@ -125,10 +120,10 @@ public final class SentinelReplyParser {
     }
 
     private static int port(Map<String, String> fields, String name) {
-        return READER.field().port(name, fields.getOrDefault(name, "0"));
+        return FIELD.port(name, fields.getOrDefault(name, "0"));
     }
 
     private static long number(Map<String, String> fields, String name) {
-        return READER.field().number(name, fields.getOrDefault(name, "0"));
+        return FIELD.number(name, fields.getOrDefault(name, "0"));
     }
 }

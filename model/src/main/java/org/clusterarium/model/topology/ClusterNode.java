@@ -38,6 +38,12 @@ public record ClusterNode(
         openSlots = List.copyOf(openSlots);
     }
 
+    /** A node of which only address, role and slots are known, as outside a cluster. */
+    public static ClusterNode of(
+            NodeId id, NodeAddress address, NodeFlag role, Optional<NodeId> master, SlotSet slots) {
+        return new ClusterNode(id, address, "", Set.of(role), master, 0, 0, 0, true, slots, List.of());
+    }
+
     /** What people call it: its address, or the beginning of its id while the address is unknown. */
     public String name() {
         return address.host().isEmpty() ? id.shortForm() : address.hostAndPort();
@@ -73,6 +79,14 @@ public record ClusterNode(
     /** The same node with other flags. */
     public ClusterNode withFlags(Set<NodeFlag> other) {
         return copy(address, other, masterId, slots, openSlots);
+    }
+
+    /** The same node with a flag set or cleared. */
+    public ClusterNode with(NodeFlag flag, boolean isSet) {
+        Set<NodeFlag> changed = EnumSet.of(flag);
+        changed.addAll(flags);
+        changed.removeIf(one -> one == flag && !isSet);
+        return has(flag) == isSet ? this : withFlags(changed);
     }
 
     /** The same node without the times of its ping and pong, which differ in every reply. */

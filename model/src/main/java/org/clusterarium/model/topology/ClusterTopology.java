@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     private static final Comparator<ClusterNode> BY_ADDRESS = Comparator.comparing(
-                    (ClusterNode node) -> node.address().host())
-            .thenComparing(node -> node.address().port())
+                    ClusterNode::address, NodeAddress.BY_HOST_AND_PORT)
             .thenComparing(ClusterNode::id);
 
     public static final ClusterTopology EMPTY = new ClusterTopology(Shape.UNKNOWN, List.of());

@@ -1,5 +1,6 @@
 package org.clusterarium.model.topology;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record NodeAddress(String host, int port, int busPort) {
     /** Distance between client port and bus port unless configured otherwise ({@code CLUSTER_PORT_INCR}). */
     public static final int BUS_PORT_OFFSET = 10_000;
+
+    public static final Comparator<NodeAddress> BY_HOST_AND_PORT =
+            Comparator.comparing(NodeAddress::host).thenComparingInt(NodeAddress::port);
 
     public NodeAddress {
         host = HostText.isHost(host) ? host : "";

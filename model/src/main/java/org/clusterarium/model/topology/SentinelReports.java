@@ -26,9 +26,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
 
     public SentinelReports {
         all = all.stream()
-                .sorted(Comparator.comparing(
-                                (SentinelReport one) -> one.address().host())
-                        .thenComparing(one -> one.address().port()))
+                .sorted(Comparator.comparing(SentinelReport::address, NodeAddress.BY_HOST_AND_PORT))
                 .toList();
         trials = Map.copyOf(trials);
     }

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Transaction.Write;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +72,7 @@ class ReplayTest {
     }
 
     private void accept(int stream, long position, String line) {
-        Command command = Command.of((Object[]) line.split(" "));
+        NodeCommand command = NodeCommand.of((Object[]) line.split(" "));
         replay.accept(stream, new Position(position, 0), command, keys.of(0, command), false);
     }
 
@@ -79,7 +81,7 @@ class ReplayTest {
         List<String> lines = new ArrayList<>();
         for (Transaction transaction : replay.take()) {
             for (Write write : transaction.writes()) {
-                Command command = write.command();
+                NodeCommand command = write.command();
                 assertThat(HashSlot.of(command.word(1))).isEqualTo(transaction.slot());
                 Map<String, String> fields = stored.computeIfAbsent(transaction.slot(), slot -> new HashMap<>());
                 switch (command.name()) {
@@ -132,7 +134,7 @@ class ReplayTest {
     @Test
     void aCopiedKeyIgnoresTheCommandsThatItsValueIncludes() {
         replay.distrust(A);
-        replay.copied(A, List.of(Command.of("SET", A, 2)), OLD, 20);
+        replay.copied(A, List.of(NodeCommand.of("SET", A, 2)), OLD, 20);
         accept(OLD, 20, "INCR {x}a");
         assertThat(commit()).containsExactly("SET {x}a 2");
         assertThat(resumed().staleKeys()).as("until the stream has passed it").isOne();
@@ -145,7 +147,7 @@ class ReplayTest {
     @Test
     void aValueFromAMasterThatThenFailedIsReadAgain() {
         replay.distrust(A);
-        replay.copied(A, List.of(Command.of("SET", A, 2)), OLD, 20);
+        replay.copied(A, List.of(NodeCommand.of("SET", A, 2)), OLD, 20);
         replay.interrupted(OLD);
         assertThat(replay.nextStale(9)).containsExactly(A);
     }

@@ -93,9 +93,10 @@ class CapturedRepliesTest {
                 ClusterInfo.parse(captured.in("healthy", "CLUSTER INFO").text().orElseThrow());
         assertThat(fresh.ok()).isFalse();
         assertThat(healthy.ok()).isTrue();
-        assertThat(healthy.slotsOk()).isEqualTo(16_384);
-        assertThat(healthy.knownNodes()).isEqualTo(6);
-        assertThat(healthy.size()).isEqualTo(3);
+        assertThat(InfoReply.of(captured.in("healthy", "CLUSTER INFO")).fields())
+                .containsEntry("cluster_slots_ok", "16384")
+                .containsEntry("cluster_known_nodes", "6")
+                .containsEntry("cluster_size", "3");
         assertThat(healthy.messagesSent()).containsKeys(BusMessageType.PING, BusMessageType.PONG, BusMessageType.MEET);
     }
 
@@ -103,9 +104,7 @@ class CapturedRepliesTest {
     @ValueSource(strings = {"redis-7.0.15", "redis-7.4.1", "valkey-8.0.1"})
     void shardsSayTheSameAsNodes(String server) {
         Captured captured = Captured.of(server);
-        assertThat(captured.to("CLUSTER SHARDS"))
-                .isNotEmpty()
-                .allSatisfy((state, reply) -> ClusterShardsParser.parse(reply));
+        assertThat(captured.to("CLUSTER SHARDS")).isNotEmpty().allSatisfy((state, reply) -> ShardReply.parse(reply));
         ClusterTopology topology = nodes(server, "healthy 3+3");
         assertThat(shards(server, "healthy 3+3")).hasSize(3).allSatisfy(shard -> {
             ShardReply.Member master = shard.members().stream()
@@ -138,7 +137,7 @@ class CapturedRepliesTest {
     }
 
     private static List<ShardReply> shards(String server, String state) {
-        return ClusterShardsParser.parse(Captured.of(server).in(state, "CLUSTER SHARDS"));
+        return ShardReply.parse(Captured.of(server).in(state, "CLUSTER SHARDS"));
     }
 
     private static ClusterNode myself(ClusterTopology topology) {

@@ -94,9 +94,9 @@ class MalformedRepliesTest {
     @Test
     void shardsOfTheWrongShapeAreRefused() {
         NodeReply odd = new NodeReply.Sequence(List.of(new NodeReply.Sequence(List.of(NodeReply.Text.of("slots")))));
-        assertThatExceptionOfType(MalformedReplyException.class).isThrownBy(() -> ClusterShardsParser.parse(odd));
+        assertThatExceptionOfType(MalformedReplyException.class).isThrownBy(() -> ShardReply.parse(odd));
         assertThatExceptionOfType(MalformedReplyException.class)
-                .isThrownBy(() -> ClusterShardsParser.parse(new NodeReply.Failure("ERR unknown command")))
+                .isThrownBy(() -> ShardReply.parse(new NodeReply.Failure("ERR unknown command")))
                 .withMessageContaining("ERR unknown command");
     }
 

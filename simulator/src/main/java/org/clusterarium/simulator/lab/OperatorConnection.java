@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.RespReader;
@@ -41,7 +40,7 @@ public final class OperatorConnection implements Closeable {
 
     /** Sends a command and waits for its reply. */
     public NodeReply call(String... command) throws IOException {
-        return call(NodeCommand.of(List.of(command)));
+        return call(NodeCommand.of((Object[]) command));
     }
 
     /** The same for arguments that need not be text. */

@@ -2,7 +2,6 @@ package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -106,7 +105,7 @@ final class Server {
 
     /** Asks behind the relay. Returns {@link NodeReply.Unreachable#CLOSED} if the server does not answer. */
     NodeReply ask(String... command) {
-        return ask(NodeCommand.of(List.of(command)));
+        return ask(NodeCommand.of((Object[]) command));
     }
 
     private NodeReply ask(NodeCommand command) {
@@ -117,7 +116,7 @@ final class Server {
 
     /** @throws LabTestException if the server answers with an error, or not at all */
     NodeReply require(String... command) {
-        return require(NodeCommand.of(List.of(command)));
+        return require(NodeCommand.of((Object[]) command));
     }
 
     NodeReply require(NodeCommand command) {

@@ -3,7 +3,6 @@ package org.clusterarium.simulator.virtual;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.Quoting;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
@@ -118,18 +117,12 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
 
     private static ClusterNode node(Server server) {
         NodeAddress address = server.address().withoutBus();
-        return new ClusterNode(
+        return ClusterNode.of(
                 AddressId.of(address),
                 address,
-                "",
-                Set.of(server.isMaster() ? NodeFlag.MASTER : NodeFlag.REPLICA),
+                server.isMaster() ? NodeFlag.MASTER : NodeFlag.REPLICA,
                 server.isMaster() ? Optional.empty() : Optional.of(AddressId.of(server.master())),
-                0,
-                0,
-                0,
-                true,
-                SlotSet.EMPTY,
-                List.of());
+                SlotSet.EMPTY);
     }
 
     /** Replicas whose master is dead wait for the Sentinels. */

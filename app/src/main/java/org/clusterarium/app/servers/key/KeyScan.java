@@ -52,13 +52,8 @@ final class KeyScan {
 
     /** Blocks. Finds at most 1,000 keys, with their sizes. */
     void ofSlot(int slot, NodeAddress master) {
-        NodeReply names = ask(
-                master,
-                NodeCommand.of(
-                        "CLUSTER",
-                        "GETKEYSINSLOT",
-                        Integer.toString(slot),
-                        Integer.toString(Math.min(AT_ONCE, search.most()))));
+        NodeReply names =
+                ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(AT_ONCE, search.most())));
         List<KeyId> keys = required(master, names).texts().stream()
                 .map(name -> KeyId.of(name, search.database()))
                 .toList();
@@ -97,10 +92,8 @@ final class KeyScan {
         String cursor = "0";
         do {
             pace.await(1);
-            NodeReply reply = ask(
-                    master,
-                    NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", Integer.toString(AT_ONCE)));
-            List<NodeReply> page = ((NodeReply.Sequence) required(master, reply)).items();
+            NodeReply reply = ask(master, NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", AT_ONCE));
+            List<NodeReply> page = required(master, reply).items();
             cursor = page.getFirst().text().orElse("0");
             for (byte[] name : page.get(1).texts()) {
                 tell(KeyId.of(name, search.database()), master, -1);

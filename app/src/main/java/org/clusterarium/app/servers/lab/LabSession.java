@@ -16,7 +16,7 @@ import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.servers.watch.PollPlan;
-import org.clusterarium.app.servers.watch.PollRhythm;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.app.servers.watch.SentinelWatch;
 import org.clusterarium.app.servers.watch.SessionAccess;
 import org.clusterarium.app.servers.watch.SessionConsole;

@@ -19,12 +19,10 @@ import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.key.KeyWork;
 import org.clusterarium.app.servers.survey.NodeTroubles;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
-import org.clusterarium.app.servers.survey.SlotCensus;
 import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.servers.watch.ClusterSession;
-import org.clusterarium.app.servers.watch.MetricRound;
 import org.clusterarium.app.servers.watch.PollPlan;
-import org.clusterarium.app.servers.watch.PollRhythm;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.app.servers.watch.SentinelWatch;
 import org.clusterarium.app.servers.watch.SessionAccess;
 import org.clusterarium.app.servers.watch.SessionConsole;
@@ -236,16 +234,12 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
     public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
-        return MetricRound.read(gateway.watcher(), lens.known()::reachable, latest());
+        return cluster.metrics();
     }
 
     /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */
     public SlotSample countSlots() {
-        return SlotCensus.take(
-                gateway.watcher(),
-                lens.known()::reachable,
-                latest(),
-                () -> !Thread.currentThread().isInterrupted());
+        return cluster.countSlots();
     }
 
     /** Polls now instead of at the next interval. Never blocks. */

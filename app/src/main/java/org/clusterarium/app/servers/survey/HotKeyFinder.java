@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,10 +81,10 @@ final class HotKeyFinder {
                 "CPU",
                 "NET",
                 "COUNT",
-                Integer.toString(HotKeys.MOST),
+                HotKeys.MOST,
                 // ends by itself if this program does not end it
                 "DURATION",
-                Long.toString(search.most().toSeconds() + 1)));
+                search.most().toSeconds() + 1));
         Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
         // where another user has begun before, the answer is what was counted since then
@@ -214,10 +213,7 @@ final class HotKeyFinder {
 
         private void rate(List<byte[]> names) {
             List<NodeCommand> questions = names.stream()
-                    .map(name -> NodeCommand.ofBytes(List.of(
-                            "OBJECT".getBytes(StandardCharsets.US_ASCII),
-                            "FREQ".getBytes(StandardCharsets.US_ASCII),
-                            name)))
+                    .map(name -> NodeCommand.ofKey("OBJECT FREQ", name))
                     .toList();
             List<NodeReply> frequencies =
                     gateway.sendAll(node, questions).toCompletableFuture().join();

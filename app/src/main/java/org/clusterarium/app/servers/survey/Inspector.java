@@ -19,6 +19,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.servers.survey.SlotMeasurement.Figures;
+import org.clusterarium.app.servers.survey.SlotMeasurement.TrafficSample;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
@@ -41,6 +43,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -177,7 +180,7 @@ public final class Inspector {
             NodeFacts facts,
             long currentEpoch,
             Map<String, String> configuration,
-            SlotMeasurement.Figures figures,
+            Figures figures,
             Optional<Map<Integer, Long>> held) {}
 
     private static List<Details> details(List<NodeObservation> answers, Function<NodeObservation, Details> look) {
@@ -188,7 +191,7 @@ public final class Inspector {
                     .toList();
             return underWay.stream().map(CompletableFuture::join).toList();
         } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RefusedException refused ? refused : failed;
+            throw Failures.cause(failed) instanceof RefusedException refused ? refused : failed;
         }
     }
 
@@ -196,11 +199,12 @@ public final class Inspector {
         NodeId id = answer.id().orElseThrow();
         Map<String, String> configuration = configuration(answer.address());
         SlotSet owned = merged.slotsOf(id);
-        SlotMeasurement slots = new SlotMeasurement(questions, answer.address(), owned);
+
         boolean isMaster = answer.self().filter(ClusterNode::isMaster).isPresent();
         boolean isEmpty = answer.info().keys() == 0 && !answer.info().version().isEmpty();
-        SlotMeasurement.Figures figures =
-                owned.isEmpty() ? SlotMeasurement.Figures.NONE : slots.take(measures, TrafficSample.LIVE);
+        Figures figures = owned.isEmpty() || measures.isEmpty()
+                ? Figures.NONE
+                : new SlotMeasurement(questions, answer.address(), owned).take(measures, TrafficSample.LIVE);
         boolean hasStrays =
                 merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && holdsMore(answer, owned, figures);
         SlotSet toCount = hasStrays ? SlotSet.ALL.minus(owned).plus(inQuestion) : inQuestion;
@@ -210,37 +214,44 @@ public final class Inspector {
                 && !owned.isEmpty()
                 && measures.contains(Measure.KEYS)
                 && figures.keys().isEmpty();
-        boolean replicasHoldSlotsOpen = merged.replicasOf(id).stream()
-                .anyMatch(replica -> !replica.openSlots().isEmpty());
+
         return new Details(
                 id,
-                answer.facts()
-                        .closer(
-                                number(configuration.getOrDefault("maxmemory", "")),
-                                replicasHoldSlotsOpen && SharedOpenSlots.at(questions, answer.address()),
-                                isMaster
-                                        ? PausedClients.obstacles(questions, answer)
-                                        : answer.info().obstacles(),
-                                WriteCheck.wantedReplicas(configuration),
-                                isMaster && merged.has(Capability.SLOTS) ? hiddenKeys(answer) : 0,
-                                ReportedVersion.named(answer.info().version())
-                                        .filter(version -> isMaster && merged.has(Capability.SLOTS))
-                                        .flatMap(version -> RepeatedImports.at(questions, answer.address(), version))),
+                facts(answer, merged, configuration),
                 answer.cluster().currentEpoch(),
                 configuration,
                 figures,
-                hidesKeys ? Optional.empty() : mayHold ? slots.count(toCount) : Optional.of(Map.of()));
+                hidesKeys
+                        ? Optional.empty()
+                        : mayHold
+                                ? new SlotMeasurement(questions, answer.address(), owned).count(toCount)
+                                : Optional.of(Map.of()));
     }
 
-    private long hiddenKeys(NodeObservation answer) {
-        return answer.self()
-                .flatMap(self -> ReportedVersion.named(answer.info().version())
-                        .map(version -> HiddenKeys.at(questions, answer.address(), self, version)))
-                .orElse(0L);
+    private NodeFacts facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
+        ClusterNode self = answer.self().orElseThrow();
+        NodeAddress node = answer.address();
+        boolean replicasHoldSlotsOpen = merged.replicasOf(self.id()).stream()
+                .anyMatch(replica -> !replica.openSlots().isEmpty());
+        Optional<ReportedVersion> ofClusterMaster = ReportedVersion.named(
+                        answer.info().version())
+                .filter(any -> self.isMaster() && merged.has(Capability.SLOTS));
+        return answer.facts()
+                .closer(
+                        number(configuration.getOrDefault("maxmemory", "")),
+                        replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(questions, node),
+                        self.isMaster()
+                                ? MasterProbes.obstacles(questions, answer)
+                                : answer.info().obstacles(),
+                        WriteCheck.wantedReplicas(configuration),
+                        ofClusterMaster
+                                .map(version -> MasterProbes.hiddenKeys(questions, node, self, version))
+                                .orElse(0L),
+                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version)));
     }
 
     /** Whether a node has keys that are in none of its slots. */
-    private static boolean holdsMore(NodeObservation answer, SlotSet owned, SlotMeasurement.Figures figures) {
+    private static boolean holdsMore(NodeObservation answer, SlotSet owned, Figures figures) {
         long counted = figures.keys().orElse(Map.of()).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
@@ -257,12 +268,8 @@ public final class Inspector {
                         .toList());
         Map<String, String> configuration = new LinkedHashMap<>();
         for (NodeReply reply : replies) {
-            if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
-                pair.items()
-                        .get(0)
-                        .text()
-                        .ifPresent(
-                                name -> pair.items().get(1).name().ifPresent(value -> configuration.put(name, value)));
+            if (reply.items().size() == 2) {
+                reply.fields().forEach((name, value) -> value.name().ifPresent(text -> configuration.put(name, text)));
             }
         }
         // both need the same rights, and each refusal is noted in the server's ACL LOG
@@ -297,27 +304,24 @@ public final class Inspector {
     }
 
     private static SlotFigures figures(ClusterTopology merged, List<Details> details) {
-        List<SlotMeasurement.Figures> ofOwners = new ArrayList<>();
+        List<Figures> ofOwners = new ArrayList<>();
         for (ClusterNode node : merged.masters()) {
             if (!node.slots().isEmpty()) {
                 ofOwners.add(details.stream()
                         .filter(one -> one.node().equals(node.id()))
                         .map(Details::figures)
                         .findFirst()
-                        .orElse(SlotMeasurement.Figures.NONE));
+                        .orElse(Figures.NONE));
             }
         }
         return new SlotFigures(
-                load(ofOwners, SlotMeasurement.Figures::keys),
-                load(ofOwners, SlotMeasurement.Figures::bytes),
-                load(ofOwners, SlotMeasurement.Figures::traffic));
+                load(ofOwners, Figures::keys), load(ofOwners, Figures::bytes), load(ofOwners, Figures::traffic));
     }
 
     /** Empty unless every owner told: a node that seems empty would be given what it has no room for. */
-    private static Optional<SlotLoad> load(
-            List<SlotMeasurement.Figures> all, Function<SlotMeasurement.Figures, Optional<Map<Integer, Long>>> which) {
+    private static Optional<SlotLoad> load(List<Figures> all, Function<Figures, Optional<Map<Integer, Long>>> which) {
         long[] perSlot = new long[HashSlot.COUNT];
-        for (SlotMeasurement.Figures one : all) {
+        for (Figures one : all) {
             Optional<Map<Integer, Long>> told = which.apply(one);
             if (told.isEmpty()) {
                 return Optional.empty();

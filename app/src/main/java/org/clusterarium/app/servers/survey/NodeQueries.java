@@ -35,15 +35,14 @@ public final class NodeQueries implements ClusterGateway {
 
     /** @param gateway is not closed by this */
     NodeQueries(ClusterGateway gateway, ExchangeListener ears) {
-        this(gateway, ears, RequestPace.FREE);
+        this(gateway, ears, RequestPace.FREE, questions -> {});
     }
 
-    /** The same, never faster than a pace. */
-    NodeQueries(ClusterGateway gateway, ExchangeListener ears, RequestPace pace) {
-        this(gateway, ears, pace, questions -> {});
-    }
-
-    /** @param asking hears how many questions leave next, and may end the work by an exception */
+    /**
+     * The same, never faster than a pace.
+     *
+     * @param asking hears how many questions leave next, and may end the work by an exception
+     */
     NodeQueries(ClusterGateway gateway, ExchangeListener ears, RequestPace pace, IntConsumer asking) {
         this.gateway = gateway;
         this.ears = ears;

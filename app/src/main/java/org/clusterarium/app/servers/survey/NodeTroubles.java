@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongSupplier;
 import org.clusterarium.app.servers.ExchangeListener;
+import org.clusterarium.app.servers.ExchangeListener.Exchange;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -30,8 +31,7 @@ public final class NodeTroubles implements ExchangeListener {
     /** In order of address. */
     public List<Trouble> now() {
         return troubles.values().stream()
-                .sorted(Comparator.comparing((Trouble trouble) -> trouble.node().host())
-                        .thenComparing(trouble -> trouble.node().port()))
+                .sorted(Comparator.comparing(Trouble::node, NodeAddress.BY_HOST_AND_PORT))
                 .toList();
     }
 

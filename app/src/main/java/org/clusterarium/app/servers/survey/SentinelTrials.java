@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -32,17 +32,13 @@ public final class SentinelTrials {
     private static final List<String> NEEDED =
             List.of("CLIENT", "CONFIG", "EXEC", "MULTI", "PUBLISH", "SLAVEOF", "SUBSCRIBE");
 
-    private static final List<NodeCommand> QUESTIONS =
-            List.of(NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub"), NodeCommand.of("COMMAND", infoOf(NEEDED)));
+    private static final List<NodeCommand> QUESTIONS = List.of(
+            NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub"),
+            NodeCommand.of(
+                    Stream.concat(Stream.of("COMMAND", "INFO"), NEEDED.stream()).toArray()));
     private static final Pattern USER = Pattern.compile("(?m)^.* name=sentinel-[0-9a-f]{8}-\\S+ .*\\buser=(\\S+)");
 
     private SentinelTrials() {}
-
-    private static String[] infoOf(List<String> commands) {
-        List<String> words = new ArrayList<>(List.of("INFO"));
-        words.addAll(commands);
-        return words.toArray(String[]::new);
-    }
 
     /** Asks all servers beside each other. Blocks. */
     public static Map<NodeAddress, OrderTrial> ask(ClusterGateway gateway, List<NodeAddress> servers) {

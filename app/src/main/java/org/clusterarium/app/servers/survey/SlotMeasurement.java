@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -21,6 +24,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.GrowthRate;
 
 /**
  * Measures the slots of one master: by CLUSTER SLOT-STATS where the server has it, otherwise by counting keys slot by slot and by asking
@@ -127,7 +131,7 @@ final class SlotMeasurement {
                     node,
                     database,
                     order.stream()
-                            .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
+                            .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", slot))
                             .toList());
             for (int i = 0; i < order.size(); i++) {
                 if (i >= replies.size() || !(replies.get(i) instanceof NodeReply.Whole count)) {
@@ -208,19 +212,14 @@ final class SlotMeasurement {
         List<NodeReply> lists = questions.ask(
                 node,
                 chosen.stream()
-                        .map(slot ->
-                                NodeCommand.of("CLUSTER", "GETKEYSINSLOT", "" + slot, "" + mostKeys.applyAsLong(slot)))
+                        .map(slot -> NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, mostKeys.applyAsLong(slot)))
                         .toList());
         List<Integer> slotOf = new ArrayList<>();
         List<NodeCommand> sizes = new ArrayList<>();
         for (int i = 0; i < lists.size(); i++) {
-            if (lists.get(i) instanceof NodeReply.Sequence keys) {
-                for (NodeReply key : keys.items()) {
-                    if (key instanceof NodeReply.Text name) {
-                        slotOf.add(chosen.get(i));
-                        sizes.add(memoryUsage(name.bytes()));
-                    }
-                }
+            for (byte[] key : lists.get(i).texts()) {
+                slotOf.add(chosen.get(i));
+                sizes.add(NodeCommand.ofKey("MEMORY USAGE", key));
             }
         }
         List<NodeReply> replies = questions.ask(node, sizes);
@@ -237,11 +236,47 @@ final class SlotMeasurement {
         return perKey;
     }
 
-    private static NodeCommand memoryUsage(byte[] key) {
-        return NodeCommand.ofBytes(List.of(bytes("MEMORY"), bytes("USAGE"), key));
-    }
+    /** Looks twice at what servers have summed up since their start, and tells what was added in between. Blocks meanwhile. */
+    static final class TrafficSample {
+        /** Long enough for many requests, short enough to wait for. */
+        static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private static byte[] bytes(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
+        static final TrafficSample LIVE = new TrafficSample(System::nanoTime, LockSupport::parkNanos);
+
+        private final LongSupplier nowNanos;
+        private final LongConsumer sleep;
+
+        /**
+         * @param nowNanos a clock that never goes back
+         * @param sleep waits for so many nanoseconds, or less
+         */
+        TrafficSample(LongSupplier nowNanos, LongConsumer sleep) {
+            this.nowNanos = nowNanos;
+            this.sleep = sleep;
+        }
+
+        /**
+         * Bytes per second by slot.
+         *
+         * @param look tells the sums by slot, of all slots
+         * @return empty if a look told nothing, or a sum was counted anew meanwhile
+         */
+        Optional<Map<Integer, Long>> take(Supplier<Optional<Map<Integer, Long>>> look) {
+            Optional<Map<Integer, Long>> before = look.get();
+            if (before.isEmpty()) {
+                return Optional.empty();
+            }
+            long began = nowNanos.getAsLong();
+            for (long left = NANOS; left > 0; left = NANOS - (nowNanos.getAsLong() - began)) {
+                sleep.accept(left);
+            }
+            Map<Integer, Long> after = look.get().orElse(Map.of());
+            long micros = TimeUnit.NANOSECONDS.toMicros(nowNanos.getAsLong() - began);
+            Map<Integer, Long> rates = new TreeMap<>();
+            before.get()
+                    .forEach((slot, sum) -> GrowthRate.perSecond(sum, after.getOrDefault(slot, -1L), micros)
+                            .ifPresent(rate -> rates.put(slot, rate)));
+            return rates.size() == before.get().size() ? Optional.of(rates) : Optional.empty();
+        }
     }
 }

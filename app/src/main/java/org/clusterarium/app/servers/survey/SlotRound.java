@@ -1,6 +1,7 @@
 package org.clusterarium.app.servers.survey;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +15,12 @@ import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.GrowthRate;
+import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.model.watch.SlotReadings.Gap;
 
 /** One walk over the slots of all masters: a few slots of one, then a few of the next. Who falls silent is left out until the next walk. */
@@ -37,7 +41,7 @@ final class SlotRound {
         this.board = board;
         this.nowMicros = nowMicros;
         troubles = new NodeTroubles(nowMicros);
-        questions = new NodeQueries(watcher, troubles, pace);
+        questions = new NodeQueries(watcher, troubles, pace, count -> {});
     }
 
     /** The masters that can be asked. */
@@ -122,5 +126,69 @@ final class SlotRound {
 
     private boolean isDenied(String command) {
         return troubles.denied().contains(command);
+    }
+
+    /** The newest figure of every slot by one measure, written down as it comes. Traffic is told as a sum since the server counts; kept is its rate. */
+    static final class SlotBoard {
+        private final Measure measure;
+        private final long[] values = new long[HashSlot.COUNT];
+        private final long[] takenMicros = new long[HashSlot.COUNT];
+        private final long[] sums = new long[HashSlot.COUNT];
+        private final long[] sumMicros = new long[HashSlot.COUNT];
+        private boolean estimate;
+        private Optional<Gap> gap = Optional.empty();
+        private SlotReadings told;
+        private boolean isNewer;
+
+        SlotBoard(Measure measure) {
+            this.measure = measure;
+            Arrays.fill(values, SlotReadings.UNKNOWN);
+            told = SlotReadings.none(measure);
+        }
+
+        Measure measure() {
+            return measure;
+        }
+
+        /** The same object while nothing was written. */
+        synchronized SlotReadings readings() {
+            if (isNewer) {
+                told = new SlotReadings(measure, values, takenMicros, estimate, gap);
+                isNewer = false;
+            }
+            return told;
+        }
+
+        /** @param sampled whether the figures follow from samples */
+        synchronized void write(Map<Integer, Long> figures, long nowMicros, boolean sampled) {
+            figures.forEach((slot, figure) -> {
+                if (measure == Measure.TRAFFIC) {
+                    writeSum(slot, figure, nowMicros);
+                } else {
+                    values[slot] = figure;
+                    takenMicros[slot] = nowMicros;
+                }
+            });
+            estimate |= sampled;
+            gap = Optional.empty();
+            isNewer = true;
+        }
+
+        private void writeSum(int slot, long sum, long nowMicros) {
+            if (sumMicros[slot] > 0) {
+                GrowthRate.perSecond(sums[slot], sum, nowMicros - sumMicros[slot])
+                        .ifPresent(rate -> {
+                            values[slot] = rate;
+                            takenMicros[slot] = nowMicros;
+                        });
+            }
+            sums[slot] = sum;
+            sumMicros[slot] = nowMicros;
+        }
+
+        synchronized void miss(Gap why) {
+            isNewer |= !gap.equals(Optional.of(why));
+            gap = Optional.of(why);
+        }
     }
 }

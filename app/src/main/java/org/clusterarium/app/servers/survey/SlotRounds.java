@@ -9,7 +9,10 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.servers.survey.SlotRound.SlotBoard;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -28,6 +31,9 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     static final int PER_MASTER = 1_000;
     /** Commands per second for all masters together. */
     static final int AT_MOST = 4_000;
+
+    /** For all masters together. A server without CLUSTER SLOT-STATS needs one command for each slot, so a census takes half a minute. */
+    private static final int CENSUS_PER_SECOND = 500;
 
     static final int AT_ONCE = 64;
 
@@ -75,6 +81,19 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
             Thread.ofVirtual().name("slot-gauge").start(this::walk);
         }
         return board.orElseThrow().readings();
+    }
+
+    /**
+     * Counts the keys of all slots once, slowly, for the history. Blocks until that is done or the thread is interrupted. Slots of masters that do not answer
+     * are unknown.
+     */
+    public SlotSample census(DeploymentSnapshot now) {
+        SlotBoard counts = new SlotBoard(Measure.KEYS);
+        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, AT_ONCE), nowMicros)
+                .walk(
+                        SlotRound.owners(now.topology(), reachable),
+                        () -> !Thread.currentThread().isInterrupted());
+        return SlotSample.of(now.timeMicros(), counts.readings()::value);
     }
 
     @Override

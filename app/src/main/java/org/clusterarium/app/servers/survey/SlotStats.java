@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,12 +15,15 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * @param bySlot figures by name
  */
-record SlotStats(Map<Integer, Map<String, Long>> bySlot) {
+record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
     /** Asks for the range in which these slots lie, of which a server tells what it owns; there must be one. */
     static NodeCommand question(SlotSet slots) {
-        String first = Integer.toString(slots.ranges().getFirst().first());
-        String last = Integer.toString(slots.ranges().getLast().last());
-        return NodeCommand.of("CLUSTER", "SLOT-STATS", "SLOTSRANGE", first, last);
+        return NodeCommand.of(
+                "CLUSTER",
+                "SLOT-STATS",
+                "SLOTSRANGE",
+                slots.lowest(),
+                slots.ranges().getLast().last());
     }
 
     /** Empty for errors, as of servers that do not know the command, and for what is no such answer. */
@@ -29,7 +31,7 @@ record SlotStats(Map<Integer, Map<String, Long>> bySlot) {
         if (!(reply instanceof NodeReply.Sequence all)) {
             return Optional.empty();
         }
-        Map<Integer, Map<String, Long>> bySlot = new TreeMap<>();
+        Map<Integer, Map<String, NodeReply>> bySlot = new TreeMap<>();
         for (NodeReply item : all.items()) {
             if (item instanceof NodeReply.Sequence pair
                     && pair.items().size() == 2
@@ -37,7 +39,7 @@ record SlotStats(Map<Integer, Map<String, Long>> bySlot) {
                     && slot.value() >= 0
                     && slot.value() < HashSlot.COUNT
                     && pair.items().get(1) instanceof NodeReply.Sequence figures) {
-                bySlot.put((int) slot.value(), figures(figures));
+                bySlot.put((int) slot.value(), figures.fields());
             } else {
                 return Optional.empty();
             }
@@ -61,18 +63,8 @@ record SlotStats(Map<Integer, Map<String, Long>> bySlot) {
     }
 
     private OptionalLong figure(int slot, String name) {
-        Long value = bySlot.getOrDefault(slot, Map.of()).get(name);
-        return value == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, value));
-    }
-
-    private static Map<String, Long> figures(NodeReply.Sequence items) {
-        Map<String, Long> figures = new LinkedHashMap<>();
-        for (int i = 0; i + 1 < items.items().size(); i += 2) {
-            Optional<String> name = items.items().get(i).text();
-            if (name.isPresent() && items.items().get(i + 1) instanceof NodeReply.Whole value) {
-                figures.put(name.get(), value.value());
-            }
-        }
-        return figures;
+        return bySlot.getOrDefault(slot, Map.of()).get(name) instanceof NodeReply.Whole whole
+                ? OptionalLong.of(Math.max(0, whole.value()))
+                : OptionalLong.empty();
     }
 }

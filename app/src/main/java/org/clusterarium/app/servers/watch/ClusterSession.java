@@ -1,6 +1,7 @@
 package org.clusterarium.app.servers.watch;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,8 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.observe.SentinelViews;
@@ -44,8 +47,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final RecordedTimeline timeline;
     private final TopologyPoller poller;
     private final SlotRounds slots;
-    private final LinkRounds links;
-    private final VitalRounds vitals;
+    private final NodePolls polls;
+    private final NodeGauge vitals;
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile Optional<Operations> operations = Optional.empty();
@@ -90,8 +93,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         this.gateway = gateway;
         this.nowMicros = nowMicros;
         this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
-        this.links = new LinkRounds(gateway, plan.reachable());
-        this.vitals = new VitalRounds(gateway, plan.reachable(), this::latest);
+        this.polls = new NodePolls(gateway, plan);
+        this.vitals = () -> polls.vitals(latest);
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
     }
 
@@ -236,19 +239,30 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     /** The bus connections that a node told last. */
     public List<BusLink> linksOf(NodeId node) {
-        return links.latest().getOrDefault(node, List.of());
+        return polls.links().getOrDefault(node, List.of());
+    }
+
+    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
+        return polls.metrics(latest);
+    }
+
+    /** As {@link SlotRounds#census}. */
+    public SlotSample countSlots() {
+        return slots.census(latest);
     }
 
     private void publish(DeploymentSnapshot polled) {
         if (isHidden.getAsBoolean()) {
-            links.forget();
+            // old links must not look new
+            polls.links().clear();
             int recent = timeline.snapshots(polled.timeMicros() - HIDDEN_MICROS, Long.MAX_VALUE)
                     .size();
             timeline.shrink(Math.clamp(recent, 1, HIDDEN_SNAPSHOTS), HIDDEN_MESSAGES);
         } else {
-            links.consider(polled);
+            polls.pollLinks(polled);
         }
-        DeploymentSnapshot linked = polled.withLinks(links.latest());
+        DeploymentSnapshot linked = polled.withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot)

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**

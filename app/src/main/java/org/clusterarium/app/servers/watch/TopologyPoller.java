@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.survey.Survey.ReaderContext;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;

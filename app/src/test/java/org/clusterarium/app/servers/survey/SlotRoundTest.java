@@ -17,6 +17,8 @@ import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.servers.survey.SlotMeasurement.TrafficSample;
+import org.clusterarium.app.servers.survey.SlotRound.SlotBoard;
 import org.clusterarium.app.support.DatabaseCluster;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ClusterGateway;

@@ -3,6 +3,7 @@ package org.clusterarium.app.servers.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.junit.jupiter.api.Test;
 
 class PollRhythmTest {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.clusterarium.app.servers.watch.PollPlan.PollRhythm;
 import org.clusterarium.app.servers.watch.PollTurns.Question;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;

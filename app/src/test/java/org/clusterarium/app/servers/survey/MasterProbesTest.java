@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PausedClientsTest {
+class MasterProbesTest {
     private static boolean isPaused(String flags, String command) {
         String clients = "id=3 addr=10.0.0.1:50000 name= flags=N db=0 cmd=client|list user=default\n"
                 + "id=4 addr=10.0.0.1:50001 name= flags=" + flags + " db=0 cmd=" + command + " user=default\n";
-        return PausedClients.PAUSED.matcher(clients).find();
+        return MasterProbes.PAUSED.matcher(clients).find();
     }
 
     @Test
