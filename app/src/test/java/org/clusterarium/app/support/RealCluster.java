@@ -92,6 +92,11 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private void form(int masters) {
+        for (int i = 0; i < servers.size(); i++) {
+            int server = i;
+            // on a busy machine the first connection can miss its timeout
+            Eventually.isTrue("the server answers", () -> said(server, "PING").equals("PONG"));
+        }
         int share = HashSlot.COUNT / masters;
         for (int i = 0; i < masters; i++) {
             int last = i == masters - 1 ? HashSlot.COUNT - 1 : (i + 1) * share - 1;
