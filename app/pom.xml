@@ -48,6 +48,11 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.msgpack</groupId>
       <artifactId>jackson-dataformat-msgpack</artifactId>
     </dependency>
@@ -238,7 +243,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                <argument>--module=org.clusterarium.app/org.clusterarium.app.window.Main</argument>
+                <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
                 <argument>shell-files</argument>
                 <argument>${project.build.directory}/dist/share</argument>
               </arguments>
@@ -257,7 +262,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                <argument>--module=org.clusterarium.app/org.clusterarium.app.window.Main</argument>
+                <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
                 <argument>sim</argument>
                 <argument>lessons</argument>
                 <argument>--out=${project.build.directory}/web/lessons</argument>
@@ -361,7 +366,7 @@
                     <argument>@${project.build.directory}/dist/conf/jvm.options</argument>
                     <argument>-Dclusterarium.demo.dir=${project.build.directory}/demo</argument>
                     <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                    <argument>--module=org.clusterarium.app/org.clusterarium.app.window.Main</argument>
+                    <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
                   </arguments>
                 </configuration>
               </execution>

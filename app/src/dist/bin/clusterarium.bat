@@ -23,7 +23,7 @@ if "%~1 %~2"=="sim replay" set short="@%home%\conf\simulation.options"
 set "thorough="
 if "%~1"=="keys" set "thorough=-XX:TieredStopAtLevel=4"
 if "%~1"=="migrate" set "thorough=-XX:TieredStopAtLevel=4"
-"%java%" "@%home%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%home%\lib" -m org.clusterarium.app/org.clusterarium.app.window.Main %*
+"%java%" "@%home%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%home%\lib" -m org.clusterarium.app/org.clusterarium.app.console.Main %*
 exit /b %ERRORLEVEL%
 
 :consider

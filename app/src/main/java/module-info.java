@@ -3,6 +3,7 @@
 module org.clusterarium.app {
     requires static org.jspecify;
     requires com.fasterxml.jackson.databind;
+    requires com.fasterxml.jackson.datatype.jdk8;
     requires dev.dirs;
     requires info.picocli;
     requires io.netty.buffer;
@@ -31,9 +32,22 @@ module org.clusterarium.app {
     opens org.clusterarium.app.report to
             org.clusterarium.model;
     opens org.clusterarium.app.console to
+            com.fasterxml.jackson.databind,
             info.picocli;
+    opens org.clusterarium.app.fleet to
+            com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.keys to
+            com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.storage to
+            com.fasterxml.jackson.databind;
     opens org.clusterarium.app.history to
             org.clusterarium.model;
     opens org.clusterarium.app.window to
+            com.fasterxml.jackson.databind,
             org.clusterarium.views;
+
+    uses org.clusterarium.app.console.WindowLauncher;
+
+    provides org.clusterarium.app.console.WindowLauncher with
+            org.clusterarium.app.window.FxLauncher;
 }

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.storage.KnownServers;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicaFinding;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.NodeInfo;
@@ -17,26 +16,27 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * Replicas outside a cluster that their master does not list, because it forgets a replica together with its link. They are known from earlier
- * looks. Blocks.
+ * commands. Blocks.
  *
  * @param cutOff that answer, and follow one of the servers that were found
  * @param silent that do not answer, or were gone for too long to be given the password
  */
 record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
-    static AbsentReplicas of(ClusterJob.Connected look, KnownServers known) {
+    static AbsentReplicas of(Connection connection, KnownServers known) {
         AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
-        boolean canBe = !look.answers().isEmpty()
-                && look.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
+        boolean canBe = !connection.answers().isEmpty()
+                && connection.answers().stream()
+                        .noneMatch(answer -> answer.shape().has(Capability.BUS));
         if (!canBe) {
             return absent;
         }
-        Set<String> found = look.answers().stream()
+        Set<String> found = connection.answers().stream()
                 .map(NodeObservation::address)
                 .map(NodeAddress::hostAndPort)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         // Sentinels miss replicas themselves
-        if (look.sentinels().isEmpty()) {
-            known.companions(found).forEach(server -> absent.ask(look, server, found, known));
+        if (connection.sentinels().isEmpty()) {
+            known.companions(found).forEach(server -> absent.ask(connection, server, found, known));
             List<String> replaced = known.replaced(
                     found, absent.silent.stream().map(NodeAddress::hostAndPort).toList());
             absent.silent.removeIf(server -> replaced.contains(server.hostAndPort()));
@@ -46,13 +46,14 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
         return absent;
     }
 
-    private void ask(ClusterJob.Connected look, String server, Set<String> found, KnownServers known) {
+    private void ask(Connection connection, String server, Set<String> found, KnownServers known) {
         int colon = server.lastIndexOf(':');
         NodeAddress address = new NodeAddress(
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),
                 Integer.parseInt(server.substring(colon + 1)),
                 0);
-        boolean hasPassword = look.secrets()
+        boolean hasPassword = connection
+                .secrets()
                 .secretFor(address)
                 .filter(login -> login.password().length > 0)
                 .isPresent();
@@ -61,13 +62,14 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
             silent.add(address);
             return;
         }
-        NodeReply reply = look.gateway().watcher().ask(address, NodeCommand.of("INFO", "replication"));
+        NodeReply reply = connection.ask(address, "INFO", "replication");
         if (reply instanceof NodeReply.Unreachable) {
             silent.add(address);
         } else if (reply.text()
                 .map(NodeInfo::parse)
                 .filter(info -> !info.master()
-                        && found.contains(look.gateway()
+                        && found.contains(connection
+                                .gateway()
                                 .routes()
                                 .reachable(info.masterAddress())
                                 .hostAndPort()))

@@ -1,15 +1,12 @@
 package org.clusterarium.app.console;
 
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.application.ColorScheme;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
@@ -17,12 +14,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
@@ -32,56 +26,16 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "clusterarium",
         mixinStandardHelpOptions = true,
-        versionProvider = ProductVersion.class,
         description = {"See, operate and break Redis® and Valkey clusters.", "Without a command, it opens the window."})
-public final class ClusterariumCommand implements Callable<Integer> {
+public final class ClusterariumCommand extends BaseCommand {
     /** What a command line begins with, unless it opens the window. */
     private static final List<String> GROUPS =
             List.of("cluster", "sentinel", "keys", "migrate", "watch", "incident", "lab", "sim");
 
-    /** The commands of {@code cluster}, as its help lists them. */
-    private static final List<String> OF_CLUSTER = List.of(
-            "check",
-            "info",
-            "call",
-            "slowlog",
-            "clients",
-            "config",
-            "latency",
-            "key",
-            "keys",
-            "hotkeys",
-            "create",
-            "fix",
-            "reshard",
-            "rebalance",
-            "add-node",
-            "remove-node",
-            "replicate",
-            "failover",
-            "maintenance",
-            "set-timeout",
-            "set-config",
-            "edit-key",
-            "import",
-            "backup",
-            "restore",
-            "plan",
-            "apply",
-            "resume");
+    /** Commands that describe all others. */
+    private static final Set<String> NEED_ALL = Set.of("help", "completion", "shell-files");
 
-    /** Those of {@link InvestigationCommand}. */
-    private static final Set<String> OF_ALL_NODES =
-            Set.of("slowlog", "clients", "config", "latency", "hotkeys", "set-config");
-
-    /** Those of {@link KeyCommand}. */
-    private static final Set<String> OF_KEYS = Set.of("key", "keys", "edit-key");
-
-    /** The same of {@code sentinel}. */
-    private static final List<String> OF_SENTINEL =
-            List.of("check", "info", "failover", "reset", "monitor", "remove", "set");
-
-    private final Jobs jobs;
+    final Environment given;
 
     @Parameters(
             arity = "0..1",
@@ -92,111 +46,155 @@ public final class ClusterariumCommand implements Callable<Integer> {
             })
     private @Nullable String shown;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Mixin
-    private final OutputOptions output = new OutputOptions();
-
-    private ClusterariumCommand(Jobs jobs) {
-        this.jobs = jobs;
-    }
-
-    Jobs jobs() {
-        return jobs;
+    private ClusterariumCommand(Environment given) {
+        this.given = given;
     }
 
     /**
-     * The command line whose commands start these jobs.
+     * Builds the command line.
      *
-     * @param arguments commands that these do not name are not made, for to make all takes a third of a second; none for all commands
+     * @param arguments only the command that they name is built, because building all takes a third of a second; none for all commands
      */
-    public static CommandLine commandLine(Jobs jobs, String... arguments) {
-        List<String> words = ProgramCommands.needAll(arguments) ? List.of() : List.of(arguments);
-        CommandLine line = new CommandLine(new ClusterariumCommand(jobs));
+    public static CommandLine commandLine(Environment environment, String... arguments) {
+        List<String> words = arguments.length > 0 && NEED_ALL.contains(arguments[0]) ? List.of() : List.of(arguments);
+        CommandLine line = withVersion(new ClusterariumCommand(environment));
         boolean isOne = !words.isEmpty() && GROUPS.contains(words.get(0));
-        (isOne ? List.of(words.get(0)) : GROUPS).forEach(name -> line.addSubcommand(group(words, name)));
+        (isOne ? List.of(words.get(0)) : GROUPS).forEach(name -> line.addSubcommand(withVersion(group(name, words))));
         if (!isOne) {
             ProgramCommands.addTo(line);
         }
         return line.setHelpFactory(GroupedHelp::new)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(new ShortUsage())
-                .setExecutionExceptionHandler(new FailureHandler());
+                .setParameterExceptionHandler((mistake, typed) -> new ShortUsage().handleParseException(mistake, typed))
+                .setExecutionExceptionHandler((failure, failed, parsed) ->
+                        new Console(failed.getOut(), failed.getErr(), false).failed(Console.explain(failure)));
     }
 
-    private static CommandLine group(List<String> words, String name) {
+    private static CommandLine withVersion(Object command) {
+        CommandLine line = new CommandLine(command);
+        line.getCommandSpec().versionProvider(() -> ProductVersion.lines().toArray(String[]::new));
+        return line;
+    }
+
+    private static Object group(String name, List<String> words) {
         return switch (name) {
-            case "cluster" -> group(words, new ClusterCommand(), OF_CLUSTER, furtherOfCluster(words));
-            case "sentinel" -> group(words, new SentinelCommand(), OF_SENTINEL);
-            case "keys" -> group(words, new KeysCommand(), List.of("report"));
-            case "migrate" -> new CommandLine(new MigrateCommand());
-            case "watch" -> new CommandLine(new WatchCommand());
-            case "incident" -> group(words, new IncidentCommand(), IncidentCommand.NAMES);
-            case "lab" -> group(words, new LabCommand(), List.of("run", "test", "demo"));
-            default -> group(words, new SimCommand(), List.of("show", "page", "lessons", "forecast", "replay", "run"));
+            case "cluster" ->
+                group(
+                        name,
+                        "check info call slowlog clients config latency key keys hotkeys create fix reshard rebalance add-node remove-node replicate failover"
+                                + " maintenance set-timeout set-config edit-key import backup restore plan apply resume",
+                        words,
+                        "Checks, creates, changes and repairs clusters.",
+                        "Options have the same names as in redis-cli. The password comes from REDISCLI_AUTH.");
+            case "sentinel" ->
+                group(
+                        name,
+                        "check info failover reset monitor remove set",
+                        words,
+                        "Checks and changes Sentinels. Changes are made on all Sentinels.",
+                        "The address of one Sentinel or of one server is enough.");
+            case "keys" -> group(name, "report", words, "Says what takes the memory of your servers.");
+            case "incident" -> group(name, "list show read", words, "Tells what happened to your servers.");
+            case "lab" -> group(name, "run test demo", words, "Starts test clusters on this computer.");
+            case "sim" ->
+                group(
+                        name,
+                        "show page lessons forecast replay run",
+                        words,
+                        "Simulates clusters. The same seed gives the same run.");
+            default -> command(name);
         };
     }
 
-    /** Those of a command that is known are enough: each takes time to load. */
-    private static Class<?>[] furtherOfCluster(List<String> words) {
-        String command = words.size() > 1 ? words.get(1) : "";
-        if (OF_ALL_NODES.contains(command)) {
-            return new Class<?>[] {InvestigationCommand.class};
-        } else if (OF_KEYS.contains(command)) {
-            return new Class<?>[] {KeyCommand.class};
+    /** @param commands of the group, in the order of its help */
+    private static CommandSpec group(String group, String commands, List<String> words, String... description) {
+        CommandSpec spec = CommandSpec.create().name(group).mixinStandardHelpOptions(true);
+        spec.usageMessage().description(description).synopsisSubcommandLabel("COMMAND");
+        List<String> names = List.of(commands.split(" "));
+        if (words.isEmpty() || words.contains(group)) {
+            boolean isOne = words.size() > 1 && names.contains(words.get(1));
+            for (String name : isOne ? List.of(words.get(1)) : names) {
+                spec.addSubcommand(name, withVersion(command(group + " " + name)));
+            }
         }
-        return OF_CLUSTER.contains(command)
-                ? new Class<?>[] {ClusterWork.class}
-                : new Class<?>[] {ClusterWork.class, InvestigationCommand.class, KeyCommand.class};
+        return spec;
     }
 
-    /** @param further classes that have commands of the group besides its own */
-    private static CommandLine group(List<String> words, Object group, List<String> names, Class<?>... further) {
-        CommandLine made = new CommandLine(group);
-        if (!words.isEmpty() && !words.contains(made.getCommandName())) {
-            return made;
-        }
-        List<Method> methods = Stream.concat(Stream.of(group.getClass()), Stream.of(further))
-                .flatMap(home -> Stream.of(home.getDeclaredMethods()))
-                .toList();
-        boolean isOne = words.size() > 1 && names.contains(words.get(1));
-        (isOne ? List.of(words.get(1)) : names).forEach(name -> made.addSubcommand(command(methods, name)));
-        return made;
-    }
-
-    /** Each method's name begins as that of its command: to read the annotations of all takes longer than to make the one that is wanted. */
-    private static Method command(List<Method> methods, String name) {
-        String start = name.split("-", 2)[0];
-        return methods.stream()
-                .filter(method -> method.getName().startsWith(start))
-                .filter(method -> {
-                    Command command = method.getAnnotation(Command.class);
-                    return command != null && command.name().equals(name);
-                })
-                .findFirst()
-                .orElseThrow();
+    /** Returns an Object, because Java would otherwise load the classes of all commands to verify this method. */
+    private static Object command(String name) {
+        return switch (name) {
+            case "cluster check" -> new CheckCommand();
+            case "cluster info" -> new CheckCommand.Info();
+            case "cluster call" -> new CallCommand();
+            case "cluster slowlog" -> new InvestigationCommand.Slowlog();
+            case "cluster clients" -> new InvestigationCommand.Clients();
+            case "cluster config" -> new InvestigationCommand.Config();
+            case "cluster latency" -> new InvestigationCommand.Latency();
+            case "cluster key" -> new KeyCommand.Show();
+            case "cluster keys" -> new KeyCommand.Find();
+            case "cluster hotkeys" -> new InvestigationCommand.Hotkeys();
+            case "cluster create" -> new CreateCommand();
+            case "cluster fix" -> new FixCommand();
+            case "cluster reshard" -> new ReshardCommand();
+            case "cluster rebalance" -> new RebalanceCommand();
+            case "cluster add-node" -> new NodeCommands.Add();
+            case "cluster remove-node" -> new NodeCommands.Remove();
+            case "cluster replicate" -> new NodeCommands.Replicate();
+            case "cluster failover" -> new NodeCommands.Failover();
+            case "cluster maintenance" -> new NodeCommands.Maintenance();
+            case "cluster set-timeout" -> new SetTimeoutCommand();
+            case "cluster set-config" -> new NodeCommands.SetConfig();
+            case "cluster edit-key" -> new EditKeyCommand();
+            case "cluster import" -> new ImportCommand();
+            case "cluster backup" -> new BackupCommands.Backup();
+            case "cluster restore" -> new BackupCommands.Restore();
+            case "cluster plan" -> new PlanCommands.Show();
+            case "cluster apply" -> new PlanCommands.Apply();
+            case "cluster resume" -> new ResumeCommand();
+            case "sentinel check" -> new SentinelCheckCommand();
+            case "sentinel info" -> new SentinelCheckCommand.Info();
+            case "sentinel failover" -> new SentinelCommand.Failover();
+            case "sentinel reset" -> new SentinelCommand.Reset();
+            case "sentinel monitor" -> new SentinelCommand.Monitor();
+            case "sentinel remove" -> new SentinelCommand.Remove();
+            case "sentinel set" -> new SentinelCommand.SetOption();
+            case "keys report" -> new KeysReportCommand();
+            case "incident list" -> new IncidentCommand.ListAll();
+            case "incident show" -> new IncidentCommand.Show();
+            case "incident read" -> new ReadLogsCommand();
+            case "lab run" -> new LabRunCommand();
+            case "lab test" -> new LabTestCommand();
+            case "lab demo" -> new LabRunCommand.Demo();
+            case "sim show" -> new SimulationCommand.Show();
+            case "sim page" -> new PageCommand();
+            case "sim lessons" -> new PageCommand.Lessons();
+            case "sim forecast" -> new ForecastCommand();
+            case "sim replay" -> new SimulationCommand.Replay();
+            case "sim run" -> new SimRunCommand();
+            case "migrate" -> new MigrateCommand();
+            case "watch" -> new WatchCommand();
+            default -> throw new IllegalArgumentException(name);
+        };
     }
 
     @Override
-    public Integer call() {
+    int run() {
         Optional<Path> file = Optional.ofNullable(shown).map(Path::of).filter(Files::isReadable);
         if (shown != null && file.isEmpty()) {
-            return jobs.openWindowOn(server(shown), output.console());
+            return WindowLauncher.load().open(environment, console, server(shown));
         }
-        return jobs.openWindow(file, output.console());
+        return WindowLauncher.load().open(environment, console, file);
     }
 
     private NodeAddress server(String text) {
         // anything could be the name of a host: only with its port it is meant as one
         if (text.matches(".*[^/:]:[0-9]+")) {
-            return output.checked(() -> SeedText.parse(text).seeds()).getFirst();
+            return checked(() -> SeedText.parse(text).seeds()).getFirst();
         }
         throw new UnmatchedArgumentException(spec.commandLine(), List.of(text));
     }
 
-    /** Shows how to reach the servers behind the options of the command itself: there are more of the former. */
+    /** Lists the many connection options after those of the command. */
     private static final class GroupedHelp extends Help {
         GroupedHelp(CommandSpec command, ColorScheme colours) {
             super(command, colours);
@@ -212,62 +210,10 @@ public final class ClusterariumCommand implements Callable<Integer> {
         public String optionList() {
             Map<Boolean, List<OptionSpec>> options = commandSpec().options().stream()
                     .filter(option -> !option.hidden())
-                    .collect(Collectors.partitioningBy(ConnectionArguments::isOneOf));
+                    .collect(Collectors.partitioningBy(ServerCommand::isOneOf));
             String own = optionListExcludingGroups(options.get(false));
             String connection = optionListExcludingGroups(options.get(true));
             return connection.isEmpty() ? own : own + "%nConnection:%n".formatted() + connection;
-        }
-    }
-
-    /** {@code clusterarium lab}: each method is a command. */
-    @Command(
-            name = "lab",
-            mixinStandardHelpOptions = true,
-            versionProvider = ProductVersion.class,
-            addMethodSubcommands = false,
-            description = "Starts test clusters on this computer.",
-            synopsisSubcommandLabel = "COMMAND")
-    static final class LabCommand {
-        @Command(
-                name = "run",
-                mixinStandardHelpOptions = true,
-                versionProvider = ProductVersion.class,
-                description = "Starts a test cluster, prints its addresses, and stops it at Ctrl-C.")
-        static int run(@Mixin OutputOptions on, @Mixin LabArguments lab, @Mixin LabTlsArguments tls) {
-            return on.jobs().runLab(on.checked(lab::options), tls.transport(), on.console());
-        }
-
-        @Command(
-                name = "test",
-                mixinStandardHelpOptions = true,
-                versionProvider = ProductVersion.class,
-                description = {
-                    "Plays faults while your application uses a test cluster, and says how it copes.",
-                    "The application must keep reading or writing keys, best ten times per second.",
-                    "It finds the servers in REDIS_NODES, REDIS_HOST, REDIS_PORT and REDIS_URL, and",
-                    "the name of a master in REDIS_MASTER. Spring Boot needs nothing. Examples:",
-                    "  clusterarium lab test -- java -jar shop.jar",
-                    "  clusterarium lab test -- redis-cli -c -u {url} -r -1 -i 0.05 incr visits"
-                })
-        static int test(@Mixin OutputOptions on, @Mixin LabTestArguments test) {
-            return on.jobs().testApplication(on.checked(test::request), on.console());
-        }
-
-        @Command(
-                name = "demo",
-                mixinStandardHelpOptions = true,
-                versionProvider = ProductVersion.class,
-                description =
-                        "Kills a host of a test cluster without a window. Prints what happens and saves pictures.")
-        static int demo(
-                @Mixin OutputOptions on,
-                @Mixin LabArguments lab,
-                @Option(
-                                names = "--out",
-                                paramLabel = "DIR",
-                                description = "Folder for pictures and the recording (default clusterarium-demo).")
-                        Optional<Path> folder) {
-            return on.jobs().runDemo(on.checked(lab::options), folder, on.console());
         }
     }
 }

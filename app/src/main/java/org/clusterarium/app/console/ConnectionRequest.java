@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param seeds given on the command line, maybe none
  * @param passwordFile first line is the password
  * @param ask whether to ask for the password at the terminal
- * @param other that is talked to besides
+ * @param other server outside the deployment that the command also uses
  * @param sentinels login of Sentinels that have one of their own: first line of the file
  */
 public record ConnectionRequest(
@@ -33,6 +33,18 @@ public record ConnectionRequest(
         return new ConnectionRequest(
                 Optional.of(saved.name()),
                 ConnectionSettings.to(saved.name(), List.of()),
+                List.of(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                new SentinelLogin("", Optional.empty()));
+    }
+
+    /** These settings, without a saved connection. */
+    static ConnectionRequest unsaved(ConnectionSettings settings) {
+        return new ConnectionRequest(
+                Optional.empty(),
+                settings,
                 List.of(),
                 Optional.empty(),
                 false,
@@ -61,4 +73,14 @@ public record ConnectionRequest(
     ConnectionRequest with(OtherServer server) {
         return new ConnectionRequest(saved, settings, seeds, passwordFile, ask, Optional.of(server), sentinels);
     }
+
+    /**
+     * A server outside the deployment, with a login of its own.
+     *
+     * @param address empty if only a plan tells
+     * @param user of its ACL, empty for none
+     * @param passwordFile first line is its password
+     * @param ask whether to ask for the password at the terminal
+     */
+    public record OtherServer(Optional<NodeAddress> address, String user, Optional<Path> passwordFile, boolean ask) {}
 }

@@ -16,47 +16,41 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.jspecify.annotations.Nullable;
 
 /**
  * While a host is handed over, waits for a line of input and then lets the operation go on. If a server came back otherwise than it was, only "yes" does that.
  * At the end of the input the operation is paused, for {@code cluster resume}.
  */
 final class HandOverPrompt implements OperationListener {
-    private final Jobs.Console console;
+    private final Console console;
+    private final OperationRun run;
     private final BufferedReader lines;
     /** What the person is asked now; empty while nothing is asked. */
     private String question = "";
 
     private boolean needsYes;
     private boolean reads;
-    private @Nullable OperationRun course;
 
-    HandOverPrompt(Jobs.Console console, InputStream in) {
+    HandOverPrompt(Console console, InputStream in, OperationRun run) {
+        this.run = run;
         this.console = console;
         this.lines = new BufferedReader(new InputStreamReader(in, Charset.defaultCharset()));
     }
 
-    /** Whose hosts are handed over from now on. */
-    synchronized void serve(OperationRun which) {
-        course = which;
-    }
-
     @Override
     public synchronized void progressed(Progress progress) {
-        OperationRun served = course;
+
         String before = question;
-        question = progress.waitsForPerson() && served != null ? question(progress) : "";
+        question = progress.waitsForPerson() ? question(progress) : "";
         needsYes = progress.awaited().isPresent();
-        if (question.isEmpty() || question.equals(before) || served == null) {
+        if (question.isEmpty() || question.equals(before)) {
             return;
         }
-        console.err().println(question);
-        console.err().flush();
+        console.note(question);
         notifyAll();
         if (!reads) {
             reads = true;
-            Thread.ofVirtual().name("hand-over").start(() -> read(served));
+            Thread.ofVirtual().name("hand-over").start(this::read);
         }
     }
 
@@ -96,7 +90,7 @@ final class HandOverPrompt implements OperationListener {
                 || step.step() instanceof SentinelStep.Restart sentinel && !sentinel.withHost();
     }
 
-    private void read(OperationRun served) {
+    private void read() {
         try {
             String line = lines.readLine();
             while (line != null && !isAnswer(line)) {
@@ -106,12 +100,12 @@ final class HandOverPrompt implements OperationListener {
                 reads = false;
             }
             if (line == null) {
-                served.pause();
+                run.pause();
             } else {
-                served.proceed();
+                run.proceed();
             }
         } catch (IOException e) {
-            served.pause();
+            run.pause();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,13 +1,14 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.survey.WallClock;
@@ -19,16 +20,22 @@ import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.TroubleWords;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The answer of {@code cluster check} and {@code sentinel check}: findings, the worst first, with what helps, then the state. */
 final class HealthReport {
-    /** Exit code of a check that could not look: the state is unknown. */
+    /** Exit code of a check that failed itself: the state is unknown. */
     static final int UNKNOWN = 3;
 
     private static final Map<HealthState, Integer> EXIT_CODES = Map.of(
@@ -85,7 +92,7 @@ final class HealthReport {
                 words);
     }
 
-    /** The same with what an earlier look found: only what has got better since may be left to itself. */
+    /** The same with what an earlier survey found: only what has got better since may be left to itself. */
     HealthReport after(List<Finding> found) {
         earlier = List.copyOf(found);
         return this;
@@ -101,26 +108,22 @@ final class HealthReport {
      * @param details prints what the deployment is like
      * @param healthy what to print for a deployment in which all is well
      */
-    void print(Jobs.Console console, Runnable details, String healthy) {
+    void print(Console console, Runnable details, String healthy) {
         Map<Boolean, List<Finding>> byOutage = health.findings().stream()
                 .collect(Collectors.partitioningBy(finding -> finding.state() == HealthState.OUTAGE));
         Set<String> told = new HashSet<>();
         print(console, byOutage.getOrDefault(true, List.of()), told);
-        TroubleWords unreached = new TroubleWords(Locale.ENGLISH);
-        troubles.forEach(trouble -> console.out().println("[ERR] " + unreached.whole(trouble)));
+        troubles.forEach(trouble -> console.println("[ERR] " + new TroubleWords(Locale.ENGLISH).whole(trouble)));
         print(console, byOutage.getOrDefault(false, List.of()), told);
-        words.together(health.accepted())
-                .values()
-                .forEach(what -> console.out().println("[NOTE] Accepted: " + what + "."));
+        words.together(health.accepted()).values().forEach(what -> console.println("[NOTE] Accepted: " + what + "."));
         if (canBeFixed()) {
-            console.out().println("cluster fix --dry-run shows a plan that repairs this.");
+            console.println("cluster fix --dry-run shows a plan that repairs this.");
         }
         details.run();
-        console.out()
-                .println(
-                        health.state() == HealthState.HEALTHY
-                                ? "[OK] " + healthy
-                                : mark(health.state()) + words.state(health.state()));
+        console.println(
+                health.state() == HealthState.HEALTHY
+                        ? "[OK] " + healthy
+                        : mark(health.state()) + words.state(health.state()));
     }
 
     private boolean canBeFixed() {
@@ -128,10 +131,10 @@ final class HealthReport {
     }
 
     /** @param told advice that was printed; grows */
-    private void print(Jobs.Console console, List<Finding> findings, Set<String> told) {
+    private void print(Console console, List<Finding> findings, Set<String> told) {
         words.together(findings).forEach((alike, what) -> {
             Finding finding = alike.get(0);
-            console.out().println(mark(finding.state()) + what + ".");
+            console.println(mark(finding.state()) + what + ".");
             // what follows from a damage does not pass before that is repaired
             boolean isTold =
                     finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
@@ -140,7 +143,7 @@ final class HealthReport {
                             .map(hint -> " (" + hint + ".)")
                             .orElse("");
             if (!isTold && told.add(help)) {
-                console.out().println("  " + help);
+                console.println("  " + help);
             }
         });
     }
@@ -154,24 +157,64 @@ final class HealthReport {
         };
     }
 
-    /** @param details adds what only some findings have */
-    void write(ObjectNode json, BiConsumer<Finding, ObjectNode> details) {
-        json.put("ok", exitCode() == 0).put("state", health.state().name());
-        ArrayNode found = json.putArray("findings");
-        Stream.concat(health.findings().stream(), health.accepted().stream()).forEach(finding -> {
-            ObjectNode one = found.addObject()
-                    .put("severity", finding.severity().name())
-                    .put("state", finding.state().name())
-                    .put("accepted", health.accepted().contains(finding))
-                    .put("kind", WireNames.of(finding))
-                    .put("text", words.what(finding));
-            details.accept(finding, one);
-        });
-        ArrayNode unreached = json.putArray("troubles");
-        troubles.forEach(trouble -> unreached
-                .addObject()
-                .put("node", trouble.node().hostAndPort())
-                .put("kind", trouble.kind().name())
-                .put("detail", trouble.detail()));
+    /** @param slots what a finding says about slots */
+    Document document(Function<Finding, SlotDetails> slots) {
+        return new Document(
+                exitCode() == 0,
+                health.state(),
+                Stream.concat(health.findings().stream(), health.accepted().stream())
+                        .map(finding -> new Found(
+                                finding.severity(),
+                                finding.state(),
+                                health.accepted().contains(finding),
+                                WireNames.of(finding),
+                                words.what(finding),
+                                slots.apply(finding)))
+                        .toList(),
+                troubles.stream()
+                        .map(trouble -> new Unreached(trouble.node(), trouble.kind(), trouble.detail()))
+                        .toList());
+    }
+
+    record Document(boolean ok, HealthState state, List<Found> findings, List<Unreached> troubles) {}
+
+    record Found(
+            Finding.Severity severity,
+            HealthState state,
+            boolean accepted,
+            String kind,
+            String text,
+            @JsonUnwrapped SlotDetails details) {}
+
+    record Unreached(NodeAddress node, TroubleKind kind, String detail) {}
+
+    /** The slots that a finding is about. */
+    sealed interface SlotDetails {}
+
+    record OpenSlotDetails(String node, int slot, String direction, NodeId peer) implements SlotDetails {}
+
+    record SlotSetDetails(Optional<SlotSet> slots) implements SlotDetails {}
+
+    /** Risks that a check shall not count. */
+    static final class AcceptedRisks {
+        @Option(
+                names = "--accept",
+                paramLabel = "KIND",
+                converter = KindOfFinding.class,
+                description = {
+                    "Ignore this risk, such as MasterWithoutReplica. Can be repeated.",
+                    "--json shows the kind of each finding. You cannot ignore an outage."
+                })
+        Set<String> kinds = new LinkedHashSet<>();
+
+        static final class KindOfFinding implements ITypeConverter<String> {
+            @Override
+            public String convert(String name) {
+                if (!WireNames.kinds(Finding.class).containsKey(name)) {
+                    throw new TypeConversionException("'" + name + "' is no kind of finding; --json names them");
+                }
+                return name;
+            }
+        }
     }
 }

@@ -1,22 +1,63 @@
 package org.clusterarium.app.console;
 
-import java.nio.file.Path;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.clusterarium.model.key.KeyChange;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.servers.key.KeyWork;
+import org.clusterarium.model.Seeds;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.key.KeyContent;
+import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
+import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.keyspace.KeyType;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.KeyWords;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of {@code clusterarium cluster} for single keys. */
-final class KeyCommand {
-    private KeyCommand() {}
+/** Base of the commands for single keys. */
+abstract class KeyCommand extends ServerCommand {
+    final KeyWords words = new KeyWords(Locale.ENGLISH);
+
+    final KeyService service(ConnectionRequest request, ConnectionMode mode, String confirmation) throws IOException {
+        Connection connection = connect(request, mode, confirmation);
+        ClusterTopology topology = connection.topology();
+        return new KeyWork(connection.gateway().onKeys(), () -> topology);
+    }
+
+    @Override
+    final int fail(Throwable failure) {
+        return failure instanceof KeyRefusedException refused
+                ? console.failed(words.problem(refused))
+                : super.fail(failure);
+    }
+
+    /** @throws KeyRefusedException if that is why it failed */
+    static <T> T await(CompletionStage<T> work) {
+        try {
+            return work.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw Failures.cause(e) instanceof KeyRefusedException refused ? refused : e;
+        }
+    }
 
     /** Which key is meant. */
     static final class KeyArguments {
@@ -37,142 +78,227 @@ final class KeyCommand {
                 names = "--element",
                 paramLabel = "NAME",
                 description = "Only this field of a hash, member of a set, or index in a list.")
-        private Optional<String> element = Optional.empty();
+        Optional<String> element = Optional.empty();
 
-        KeyId key() {
+        KeyId id() {
             return new KeyId(words.getLast(), database);
         }
 
-        ConnectionRequest connection(ConnectionArguments on) {
-            return on.connection(ConnectionArguments.beforeLast(words));
+        List<String> seeds() {
+            return beforeLast(words);
         }
     }
 
+    /** {@code cluster key}. */
     @Command(
             name = "key",
             description = {
                 "Shows where a key is, its type, size, expiry and encoding.",
                 "Values are not read unless you ask for them, because they can be personal data."
             })
-    static int key(
-            @Mixin ConnectionArguments on,
-            @Mixin KeyArguments key,
-            @Option(names = "--show", description = "Also read and show the first elements.") boolean isShown) {
-        return on.jobs().onKeys(key.connection(on), new KeyRequest.Show(key.key(), key.element, isShown), on.console());
+    static final class Show extends KeyCommand {
+        /** A longer value would fill the terminal. */
+        private static final int LONGEST = 2_000;
+
+        @Mixin
+        private final KeyArguments key = new KeyArguments();
+
+        @Option(names = "--show", description = "Also read and show the first elements.")
+        private boolean isShown;
+
+        @Override
+        int run() throws IOException {
+            KeyService service = service(request(key.seeds()), ConnectionMode.OBSERVE, "");
+            KeyDetails details = await(service.describe(key.id()));
+            if (details.facts().isEmpty()) {
+                console.tell(() -> Document.of(details, List.of()), () -> console.println(words.missing(details)));
+                return 1;
+            }
+            KeyType type = details.facts().get().type();
+            KeyContent content = isShown ? content(service, details, key.element) : new KeyContent(List.of());
+            console.tell(() -> Document.of(details, content.elements()), () -> {
+                console.println(details.key().name());
+                print(words.facts(details));
+                if (isShown) {
+                    console.println("");
+                    print(type, content);
+                }
+            });
+            if (!isShown && !console.json()) {
+                console.note("--show also reads the first elements.");
+            }
+            return 0;
+        }
+
+        private static KeyContent content(KeyService service, KeyDetails details, Optional<String> element) {
+            return element.isEmpty()
+                    ? await(service.read(details))
+                    : new KeyContent(await(service.element(details, element.get())).stream()
+                            .toList());
+        }
+
+        private void print(Map<String, String> rows) {
+            int width = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
+            rows.forEach((name, text) -> console.println(name + " ".repeat(width + 2 - name.length()) + text));
+        }
+
+        private void print(KeyType type, KeyContent content) {
+            if (!content.elements().isEmpty()) {
+                console.println(words.first(type, content) + ":");
+            }
+            for (KeyContent.Element element : content.elements()) {
+                boolean hasName = type != KeyType.STRING && type != KeyType.SET;
+                String value = element.value().text();
+                String shown =
+                        value.length() <= LONGEST ? value : value.substring(0, LONGEST) + "… (--json shows more)";
+                console.println((hasName ? element.name() + "  " : "") + shown);
+            }
+            String gap = words.gap(type, content);
+            if (!gap.isEmpty()) {
+                console.println(gap);
+            }
+        }
     }
 
+    record Document(
+            String key,
+            int database,
+            boolean exists,
+            NodeAddress node,
+            OptionalInt slot,
+            @JsonUnwrapped @Nullable Facts facts,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Element> elements) {
+        static Document of(KeyDetails key, List<KeyContent.Element> shown) {
+            Optional<Facts> facts = key.facts()
+                    .map(known -> new Facts(
+                            known.typeName(), known.bytes(), known.size(), known.encoding(), known.ttlMillis()));
+            List<Element> elements = shown.stream()
+                    .map(one -> new Element(
+                            one.name(),
+                            one.value().text(),
+                            one.value().isWhole(),
+                            one.value().forms()))
+                    .toList();
+            return new Document(
+                    key.key().name(),
+                    key.key().database(),
+                    facts.isPresent(),
+                    key.node(),
+                    key.slot(),
+                    facts.orElse(null),
+                    elements);
+        }
+    }
+
+    record Facts(String type, long bytes, long size, String encoding, OptionalLong ttlMillis) {}
+
+    record Element(String name, String value, boolean isWhole, List<? extends Enum<?>> forms) {}
+
+    /** {@code cluster keys}. */
     @Command(
             name = "keys",
             description = {
                 "Finds keys by name on all masters.",
                 "It is slow on purpose, so that clients do not notice it. Ctrl-C ends it and shows what was found."
             })
-    static int keys(
-            @Mixin ConnectionArguments on,
-            @Mixin SeedArguments seeds,
-            @Option(
-                            names = "--match",
-                            paramLabel = "PATTERN",
-                            defaultValue = "*",
-                            description = "Names to look for (default all). * stands for any text: 'cart:*'")
-                    String pattern,
-            @Option(
-                            names = "--slot",
-                            paramLabel = "NUMBER",
-                            description = "Instead, show the keys of a slot with their sizes.")
-                    @Nullable
-                    Integer slot,
-            @Option(
-                            names = "--limit",
-                            paramLabel = "NUMBER",
-                            defaultValue = "100",
-                            description = "Stop after this many keys (default 100).")
-                    int most,
-            @Option(names = "--database", paramLabel = "NUMBER", description = "Database of the keys (default 0).")
-                    int database,
-            @Option(
-                            names = "--rate",
-                            paramLabel = "NUMBER",
-                            defaultValue = "" + KeySearch.GENTLE,
-                            description =
-                                    "SCAN commands per second on each master (default 15). Each reads about 1,000 keys.")
-                    int rate,
-            @Mixin InvestigationCommand.TableArguments table) {
-        if (most < 1 || rate < 1) {
-            throw on.bad("--limit and --rate must be at least 1.");
+    static final class Find extends KeyCommand implements KeySearch.Listener {
+        private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+        @Mixin
+        private final Seeds seeds = new Seeds();
+
+        @Option(
+                names = "--match",
+                paramLabel = "PATTERN",
+                defaultValue = "*",
+                description = "Names to look for (default all). * stands for any text: 'cart:*'")
+        private String pattern = "";
+
+        @Option(
+                names = "--slot",
+                paramLabel = "NUMBER",
+                description = "Instead, show the keys of a slot with their sizes.")
+        private @Nullable Integer slot;
+
+        @Option(
+                names = "--limit",
+                paramLabel = "NUMBER",
+                defaultValue = "100",
+                description = "Stop after this many keys (default 100).")
+        private int most;
+
+        @Option(names = "--database", paramLabel = "NUMBER", description = "Database of the keys (default 0).")
+        private int database;
+
+        @Option(
+                names = "--rate",
+                paramLabel = "NUMBER",
+                defaultValue = "" + KeySearch.GENTLE,
+                description = "SCAN commands per second on each master (default 15). Each reads about 1,000 keys.")
+        private int rate;
+
+        @Mixin
+        private final TableReport table = new TableReport();
+
+        private final List<KeySearch.Found> found = new ArrayList<>();
+        private long toldNanos;
+        private long seen;
+        private long all;
+        private volatile boolean isStopped;
+
+        private KeySearch search() {
+            return new KeySearch(
+                    pattern, slot == null ? OptionalInt.empty() : OptionalInt.of(slot), database, most, rate);
         }
-        OptionalInt ofSlot = slot == null ? OptionalInt.empty() : OptionalInt.of(slot);
-        return on.jobs()
-                .onKeys(
-                        on.connection(seeds.all()),
-                        new KeyRequest.Find(new KeySearch(pattern, ofSlot, database, most, rate), table.layout(on)),
-                        on.console());
-    }
 
-    @Command(
-            name = "edit-key",
-            description = {
-                "Changes, renames or deletes a key. It asks first, and then prints how to undo it.",
-                "To undo --delete and --set, you need --copy."
-            })
-    static int editKey(
-            @Mixin ConnectionArguments on,
-            @Mixin KeyArguments key,
-            @ArgGroup(multiplicity = "1") Changes changes,
-            @Option(
-                            names = "--copy",
-                            paramLabel = "FILE",
-                            description = "Save in this new file what is deleted or replaced.")
-                    @Nullable
-                    Path copy,
-            @Option(names = "--yes", description = "Do it without asking.") boolean yes,
-            @Mixin ConfirmationArgument confirmation) {
-        KeyRequest.Edit edit = new KeyRequest.Edit(
-                key.key(), changes.chosen(key.element, on), Optional.ofNullable(copy), yes, confirmation.name());
-        return on.jobs().onKeys(key.connection(on), edit, on.console());
-    }
-
-    /** One of them. */
-    static final class Changes {
-        @Option(names = "--expire", paramLabel = "SECONDS", description = "Let the key expire after this time.")
-        private @Nullable Long expire;
-
-        @Option(names = "--persist", description = "Let the key never expire.")
-        private boolean persist;
-
-        @Option(
-                names = "--rename",
-                paramLabel = "NAME",
-                description = "Rename the key. In a cluster, both names must belong to the same slot.")
-        private @Nullable String name;
-
-        @Option(names = "--delete", description = "Delete the key, or only the element of --element.")
-        private boolean delete;
-
-        @Option(
-                names = "--set",
-                paramLabel = "FILE",
-                description =
-                        "Replace a string, or the element of --element, with a file. /dev/stdin is the standard input.")
-        private @Nullable Path value;
-
-        @Option(names = "--restore", paramLabel = "FILE", description = "Bring back a key from a file of --copy.")
-        private @Nullable Path copy;
-
-        private KeyRequest.Change chosen(Optional<String> element, ConnectionArguments on) {
-            if (name != null) {
-                return new KeyRequest.Change.Rename(name);
-            } else if (value != null) {
-                return new KeyRequest.Change.Set(element, value);
-            } else if (copy != null) {
-                return new KeyRequest.Change.Restore(copy);
+        /** Returns 1 if nothing was found, or the search did not reach its end. */
+        @Override
+        int run() throws IOException {
+            if (most < 1 || rate < 1) {
+                throw bad("--limit and --rate must be at least 1.");
             }
-            if (expire != null && expire < 1) {
-                throw on.bad("--expire needs at least 1 second. --persist lets a key never expire.");
+            ConnectionRequest request = request(seeds.all);
+            table.validate(this);
+            KeyService service = service(request, ConnectionMode.OBSERVE, "");
+            toldNanos = System.nanoTime();
+            try (SafeStop ignored = new SafeStop(() -> isStopped = true, "Stopped. Nothing was changed.")) {
+                Optional<KeyRefusedException> gap = Optional.empty();
+                try {
+                    await(service.search(search(), this));
+                } catch (KeyRefusedException refused) {
+                    gap = Optional.of(refused);
+                }
+                table.tell(
+                        console,
+                        words.found(search(), found.size(), seen, all, !isStopped),
+                        KeySearch.table(found),
+                        List.of());
+                // the keys of the other masters are still worth showing
+                gap.map(words::problem).ifPresent(console::complain);
+                return found.isEmpty() || isStopped || gap.isPresent() ? 1 : 0;
             }
-            return delete
-                    ? new KeyRequest.Change.Delete(element)
-                    : new KeyRequest.Change.Expire(persist || expire == null ? KeyChange.NEVER : expire);
+        }
+
+        @Override
+        public void found(KeySearch.Found key) {
+            found.add(key);
+        }
+
+        @Override
+        public void reached(long seenNow, long allNow) {
+            seen = seenNow;
+            all = allNow;
+            long now = System.nanoTime();
+            if (now - toldNanos > PAUSE_NANOS && Console.showsProgress()) {
+                toldNanos = now;
+                console.note(
+                        words.found(search(), found.size(), seen, all, true).detail());
+            }
+        }
+
+        @Override
+        public boolean isWanted() {
+            return !isStopped;
         }
     }
 }

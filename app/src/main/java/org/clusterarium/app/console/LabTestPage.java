@@ -19,7 +19,7 @@ final class LabTestPage {
     private LabTestPage() {}
 
     static String html(LabTestReport report) {
-        LabTestOptions options = report.request().options();
+        LabTestOptions options = report.options();
         Block.Grid overview = new Block.Grid(
                 List.of("Fault", "Result", "Application failed", "Servers needed", "Lost writes", "Errors"),
                 report.outcomes().stream().map(outcome -> row(outcome, report)).toList());

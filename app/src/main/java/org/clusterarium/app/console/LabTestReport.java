@@ -1,8 +1,5 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +7,9 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import org.clusterarium.model.text.PlainText;
+import org.clusterarium.simulator.labtest.LabTestOptions;
 import org.clusterarium.simulator.survival.Explanation;
+import org.clusterarium.simulator.survival.Limits;
 import org.clusterarium.simulator.survival.Outcome;
 import org.clusterarium.simulator.survival.Play;
 
@@ -20,11 +19,12 @@ import org.clusterarium.simulator.survival.Play;
  * @param servers such as {@code Valkey 9.1.2}
  * @param problem why the test ended before its last fault
  */
-record LabTestReport(LabTestJob.Request request, String servers, List<Outcome> outcomes, Optional<String> problem) {
+record LabTestReport(
+        LabTestOptions options, Limits limits, String servers, List<Outcome> outcomes, Optional<String> problem) {
     private static final int MOST_LISTED_WRITES = 10_000;
 
     List<String> violations(Outcome outcome) {
-        return request.limits().violations(outcome);
+        return limits.violations(outcome);
     }
 
     private long failures() {
@@ -47,41 +47,6 @@ record LabTestReport(LabTestJob.Request request, String servers, List<Outcome> o
         return "The application passed " + (outcomes.size() - failures()) + " of "
                 + Counted.of(outcomes.size(), "fault") + ". " + losses
                 + (problem.isPresent() ? " The test ended early." : "");
-    }
-
-    ObjectNode json() {
-        ObjectNode json = new ObjectMapper().createObjectNode();
-        json.put("ok", isPassed())
-                .put("servers", servers)
-                .put("sentinels", request.options().hasSentinels());
-        problem.ifPresent(text -> json.put("error", text));
-        ArrayNode faults = json.putArray("faults");
-        outcomes.forEach(outcome -> put(outcome, faults.addObject()));
-        return json;
-    }
-
-    private void put(Outcome outcome, ObjectNode json) {
-        json.put("fault", outcome.play().fault().id())
-                .put("server", outcome.play().server())
-                .put("verdict", outcome.verdict().name())
-                .put("serversMillis", outcome.serversMillis())
-                .put("outageMillis", outcome.outageMillis())
-                .put("lost", outcome.lost().size());
-        violations(outcome).forEach(json.putArray("violations")::add);
-        outcome.why().forEach(json.putArray("why")::add);
-        put(outcome.errors(), json.putArray("errors"));
-        put(outcome.output(), json.putArray("output"));
-        ArrayNode writes = json.putArray("lostWrites");
-        outcome.lost().stream()
-                .limit(MOST_LISTED_WRITES)
-                .forEach(write -> writes.addObject()
-                        .put("atMillis", write.atMillis())
-                        .put("command", write.command())
-                        .put("key", write.key()));
-    }
-
-    private static void put(List<Outcome.Tally> tallies, ArrayNode json) {
-        tallies.forEach(tally -> json.addObject().put("text", tally.text()).put("count", tally.count()));
     }
 
     /** One test case for each fault. */
@@ -128,4 +93,48 @@ record LabTestReport(LabTestJob.Request request, String servers, List<Outcome> o
         xml.writeEndElement();
         xml.writeEndElement();
     }
+
+    Document document() {
+        return new Document(
+                isPassed(),
+                servers,
+                options.hasSentinels(),
+                problem,
+                outcomes.stream().map(this::fault).toList());
+    }
+
+    private Played fault(Outcome outcome) {
+        return new Played(
+                outcome.play().fault().id(),
+                outcome.play().server(),
+                outcome.verdict().name(),
+                outcome.serversMillis(),
+                outcome.outageMillis(),
+                outcome.lost().size(),
+                violations(outcome),
+                outcome.why(),
+                outcome.errors(),
+                outcome.output(),
+                outcome.lost().stream()
+                        .limit(MOST_LISTED_WRITES)
+                        .map(write -> new LostWrite(write.atMillis(), write.command(), write.key()))
+                        .toList());
+    }
+
+    record Document(boolean ok, String servers, boolean sentinels, Optional<String> error, List<Played> faults) {}
+
+    record Played(
+            String fault,
+            String server,
+            String verdict,
+            long serversMillis,
+            long outageMillis,
+            int lost,
+            List<String> violations,
+            List<String> why,
+            List<Outcome.Tally> errors,
+            List<Outcome.Tally> output,
+            List<LostWrite> lostWrites) {}
+
+    record LostWrite(long atMillis, String command, String key) {}
 }

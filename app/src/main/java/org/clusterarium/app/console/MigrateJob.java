@@ -1,18 +1,18 @@
 package org.clusterarium.app.console;
 
-import java.io.PrintWriter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.clusterarium.app.console.MigrateRequest.Flag;
+import java.util.stream.Stream;
 import org.clusterarium.app.migration.MigrationService;
 import org.clusterarium.app.migration.Side;
 import org.clusterarium.model.migration.Migration;
@@ -24,99 +24,85 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.words.MigrationWords;
+import org.jspecify.annotations.Nullable;
 
 /** {@code clusterarium migrate}: shows the preview, asks, and tells how the migration is doing. */
-public final class MigrateJob {
+final class MigrateJob {
     private static final long LOOK_MILLIS = 50;
     private static final long REPEAT_SECONDS = 10;
 
-    private final RemoteAccess access;
-    private final MigrateRequest request;
-    private final Jobs.Console console;
+    private final MigrateCommand command;
+    private final Console console;
     private final MigrationWords words = new MigrationWords(Locale.ENGLISH);
-    private final MigrateReport report;
+
     private Optional<MigrationStatus> told = Optional.empty();
     private long toldNanos;
     private volatile boolean isStopping;
 
-    public MigrateJob(RemoteAccess access, MigrateRequest request, Jobs.Console console) {
-        this.access = access;
-        this.request = request;
-        this.console = console;
-        this.report = new MigrateReport(words);
+    MigrateJob(MigrateCommand command) {
+        this.command = command;
+        this.console = command.console;
+    }
+
+    /** Makes the old side writable again when the new one is gone. */
+    int reopen(Side old) {
+        return finish(() -> MigrationService.reopen(command.environment.migrations(), old));
     }
 
     /** Returns 0 after the switch, or when the user has stopped it. */
-    public int run() {
-        if (request.target().word().isEmpty()) {
-            return new MigrationSides(access, request, console)
-                    .withOne(old -> told(() -> finish(() -> MigrationService.reopen(access.migrations(), old))));
+    int run(Side source, Side target) {
+        MigrationService service = new MigrationService(command.environment.migrations(), source, target);
+        if (command.finish) {
+            return finish(() -> service.finish(command.reopen));
+        } else if (service.earlier().isPresent() != command.resume && !command.dryRun) {
+            throw new MigrationException(service.earlier().isPresent() ? Kind.ALREADY_BEGUN : Kind.NOT_BEGUN);
         }
-        return new MigrationSides(access, request, console)
-                .with((source, target) ->
-                        told(() -> run(new MigrationService(access.migrations(), source, target), target)));
-    }
-
-    private int told(IntSupplier work) {
-        try {
-            return work.getAsInt();
-        } catch (MigrationException e) {
-            return console.failed(sentence(e.notice()));
-        }
-    }
-
-    private int run(MigrationService desk, Side target) {
-        if (request.has(Flag.FINISH)) {
-            return finish(() -> desk.finish(request.has(Flag.REOPEN)));
-        } else if (desk.earlier().isPresent() != request.has(Flag.RESUME) && !request.has(Flag.DRY_RUN)) {
-            throw new MigrationException(desk.earlier().isPresent() ? Kind.ALREADY_BEGUN : Kind.NOT_BEGUN);
-        }
-        MigrationPreview preview = desk.preview();
-        boolean switches = request.has(Flag.SWITCH) && !desk.from().equals(target);
-        Set<Kind> accepted = desk.accepted(request.accepted());
+        MigrationPreview preview = service.preview();
+        boolean switches = command.switchAsked && !service.from().equals(target);
+        Set<Kind> accepted = service.accepted(command.accepted());
         List<Notice> obstacles = new ArrayList<>(preview.obstacles(accepted));
         preview.switchRisk()
                 .filter(risk -> switches && !accepted.contains(risk.kind()))
                 .ifPresent(obstacles::add);
-        say(words.preview(preview, request.keysPerSecond()));
+        say(words.preview(preview, command.rate));
         preview.notices().stream()
                 .filter(notice -> !obstacles.contains(notice))
                 .forEach(notice -> say(List.of("[NOTE] " + words.of(notice))));
         if (switches) {
-            say(words.switchPlan(preview, request.redirect()));
-        } else if (request.has(Flag.SWITCH)) {
+            say(words.switchPlan(preview, command.redirect));
+        } else if (command.switchAsked) {
             say(List.of("The applications were already switched to " + target.name() + "."));
         }
         if (!obstacles.isEmpty()) {
             return console.failed(
-                    obstacles.stream().map(this::sentence).collect(Collectors.joining(System.lineSeparator()))
+                    obstacles.stream().map(MigrateJob::sentence).collect(Collectors.joining(System.lineSeparator()))
                             + System.lineSeparator() + "Nothing was changed.");
-        } else if (request.has(Flag.DRY_RUN)) {
-            console.tell(() -> report.of(preview, Optional.empty(), request.keysPerSecond()), () -> {});
+        } else if (command.dryRun) {
+            console.tell(() -> document(preview, Optional.empty()), () -> {});
             return 0;
-        } else if (!isConfirmed(desk.earlier().isPresent() && !switches)) {
+        } else if (!isConfirmed(service.earlier().isPresent() && !switches)) {
             return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
-        if (request.has(Flag.SWITCH) && !switches && !request.redirect().isBlank()) {
-            desk.redirectAgain(request.redirect());
+        if (command.switchAsked && !switches && !command.redirect.isBlank()) {
+            service.redirectAgain(command.redirect);
         }
-        return follow(desk.start(preview, accepted, request.keysPerSecond()), preview, switches);
+        return follow(service.start(preview, accepted, command.rate), preview, switches);
     }
 
     private boolean isConfirmed(boolean wasAskedBefore) {
-        return wasAskedBefore || request.has(Flag.YES) || console.isConfirmed("Type yes to proceed: ");
+        return wasAskedBefore || command.yes || console.isConfirmed("Type yes to proceed: ");
     }
 
     private int finish(Supplier<List<Notice>> work) {
-        if (request.has(Flag.DRY_RUN) || !isConfirmed(false)) {
+        if (command.dryRun || !isConfirmed(false)) {
             return console.failed(
                     "After --finish, the way back needs a new copy. Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
         List<Notice> notes = work.get();
         notes.forEach(note -> say(List.of("[NOTE] " + words.of(note))));
         console.tell(
-                () -> report.finished(notes),
-                () -> console.out().println("[OK] The migration is finished. Its keys and files are deleted."));
+                () -> new FinishedDocument(true, notes.stream().map(this::note).toList()),
+                () -> console.println("[OK] The migration is finished. Its keys and files are deleted."));
         return 0;
     }
 
@@ -125,12 +111,12 @@ public final class MigrateJob {
         CompletableFuture<Void> go = new CompletableFuture<>();
         CompletableFuture<Void> switched = switches
                 ? go.thenCompose(now -> migration.switchOver(
-                        request.redirect(), request.accepted().contains(Kind.WRITES_NOT_STOPPED)))
+                        command.redirect, command.accepted().contains(Kind.WRITES_NOT_STOPPED)))
                 : CompletableFuture.completedFuture(null);
-        if (request.has(Flag.YES)) {
+        if (command.yes) {
             go.complete(null);
         }
-        boolean endsWithSwitch = request.has(Flag.SWITCH) && !request.has(Flag.KEEP_FOLLOWING);
+        boolean endsWithSwitch = command.switchAsked && !command.keepFollowing;
         Runnable stop = () -> {
             isStopping = true;
             migration.stop();
@@ -165,9 +151,7 @@ public final class MigrateJob {
             if (failure.isPresent()) {
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + wayOn);
             }
-            console.tell(
-                    () -> report.of(preview, Optional.of(last), request.keysPerSecond()),
-                    () -> console.out().println("[OK] " + wayOn));
+            console.tell(() -> document(preview, Optional.of(last)), () -> console.println("[OK] " + wayOn));
             return 0;
         }
     }
@@ -211,20 +195,76 @@ public final class MigrateJob {
         say(lines);
     }
 
-    /** With JSON, the output is only the result. */
     private void say(List<String> lines) {
-        PrintWriter to = console.json() ? console.err() : console.out();
-        lines.forEach(to::println);
-        to.flush();
+        lines.forEach(console::progress);
     }
 
-    private String sentence(Notice notice) {
+    /** The notice with the option that helps. */
+    static String sentence(Notice notice) {
         String option = MigrateCommand.OPTIONS.get(notice.kind().acceptedAs());
-        return words.of(notice)
+        return new MigrationWords(Locale.ENGLISH).of(notice)
                 + switch (notice.kind()) {
                     case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";
                     case NOT_BEGUN -> " Start it without --resume and --finish.";
                     default -> option == null ? "" : " " + option + " accepts this.";
                 };
     }
+
+    /** @param status at the end; empty if it has not run */
+    private Document document(MigrationPreview preview, Optional<MigrationStatus> status) {
+        List<Note> notes = Stream.concat(
+                        preview.notices().stream(), status.stream().flatMap(last -> last.notes().stream()))
+                .map(this::note)
+                .toList();
+        return new Document(
+                true,
+                notes,
+                status.map(MigrationStatus::from).orElse(preview.from().name()),
+                status.map(MigrationStatus::to).orElse(preview.to().name()),
+                preview.from().allKeys(),
+                preview.expectedMillis(command.rate),
+                status.map(Result::of).orElse(null));
+    }
+
+    private Note note(Notice notice) {
+        return new Note(notice.kind(), words.of(notice));
+    }
+
+    record Document(
+            boolean ok,
+            List<Note> notes,
+            String from,
+            String to,
+            long keys,
+            long expectedMillis,
+            @JsonUnwrapped @Nullable Result result) {}
+
+    record FinishedDocument(boolean ok, List<Note> notes) {}
+
+    record Note(Kind kind, String text) {}
+
+    record Result(
+            long copiedKeys,
+            long comparedKeys,
+            long differences,
+            long switches,
+            OptionalLong pauseMillis,
+            List<Key> differentKeys) {
+        static Result of(MigrationStatus last) {
+            return new Result(
+                    last.copiedKeys(),
+                    last.comparison().keys(),
+                    last.comparison().differences(),
+                    last.switches(),
+                    last.pauseMillis(),
+                    last.comparison().examples().stream()
+                            .map(one -> new Key(
+                                    one.key().name(),
+                                    one.key().database(),
+                                    one.kind().name()))
+                            .toList());
+        }
+    }
+
+    record Key(String key, int database, String kind) {}
 }

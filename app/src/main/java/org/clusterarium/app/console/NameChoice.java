@@ -1,5 +1,6 @@
 package org.clusterarium.app.console;
 
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** One of these options is needed if a file would name real hosts. */
@@ -10,7 +11,17 @@ final class NameChoice {
     @Option(names = "--keep-names", description = "Save the real names and addresses of the hosts in the file.")
     private boolean keeps;
 
-    PageRequest.Names decided() {
-        return replaces ? PageRequest.Names.REPLACE : keeps ? PageRequest.Names.KEEP : PageRequest.Names.ASK;
+    /**
+     * Whether invented names replace the real ones.
+     *
+     * @param file what is saved, such as {@code page}
+     * @throws IllegalStateException if there are real names and the user has not decided
+     */
+    boolean replaces(String file, List<String> real) {
+        if (!replaces && !keeps && !real.isEmpty()) {
+            throw new IllegalStateException("The " + file + " would contain the names of real hosts: "
+                    + String.join(", ", real) + ". Add --replace-names to replace them, or --keep-names to save them.");
+        }
+        return replaces;
     }
 }

@@ -1,36 +1,54 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.FindingWords;
+import org.jspecify.annotations.Nullable;
 
-/** Tells of plans and of their progress; on a terminal with a line that rewrites itself. */
+/** Runs an operation for a command and prints its progress and result. On a terminal, the progress line rewrites itself. */
 final class OperationReport implements OperationListener {
     private static final long REWRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long TELL_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long TELL_NEWS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int BAR = 30;
+    private static final int MOST_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Jobs.Console console;
+    /** The journal lets the operation continue from any point. */
+    private static final String INTERRUPTED =
+            "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
+                    + " go on there. To continue, run clusterarium cluster resume; to undo, add --roll-back.";
+
+    private final Console console;
+    private final InputStream in;
     private final boolean terminal;
     private final long began = System.nanoTime();
     private long written = began;
-    private final HandOverPrompt person;
+
     private final PlainNames names;
     private long toldOfWaiting;
     private List<Object> toldAbout = List.of();
@@ -38,22 +56,57 @@ final class OperationReport implements OperationListener {
     private long keys;
     private long foundKeys;
 
-    OperationReport(Jobs.Console console, HandOverPrompt person, PlainNames names) {
+    private @Nullable OperationRun served;
+    private @Nullable HandOverPrompt prompt;
+
+    /** @param in where the user says that a host is back */
+    OperationReport(Console console, InputStream in, PlainNames names) {
         this.console = console;
-        this.person = person;
+        this.in = in;
         this.names = names;
         java.io.Console system = System.console();
         terminal = !console.json() && system != null && system.isTerminal();
     }
 
-    /** Whose progress is told from now on. */
-    void serve(OperationRun course) {
-        person.serve(course);
+    /** Starts or continues an operation, and returns when it stops. */
+    interface Work {
+        OperationState run() throws IOException;
+    }
+
+    /** Does the work until it ends, or until Ctrl-C stops it at a safe point. Returns the exit code. */
+    int follow(Connection connection, OperationRun run, Work work) throws IOException {
+        synchronized (this) {
+            served = run;
+        }
+        int exit;
+        try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
+            exit = end(work.run(), run.journal());
+        }
+        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && complainOfKeysLeft(connection)
+                ? 1
+                : exit;
+    }
+
+    /** Cancels an operation that failed before its first change, so that it does not block the next one. */
+    static OperationState settled(OperationRun run, OperationState end) throws IOException {
+        if (end.phase() == OperationPhase.FAILED && end.hasChangedNothing()) {
+            run.cancel();
+        }
+        return end;
+    }
+
+    private synchronized void prompt(Progress progress) {
+        if (prompt == null && served != null && progress.waitsForPerson()) {
+            prompt = new HandOverPrompt(console, in, served);
+        }
+        if (prompt != null) {
+            prompt.progressed(progress);
+        }
     }
 
     @Override
     public void progressed(Progress progress) {
-        person.progressed(progress);
+        prompt(progress);
         slots = progress.slots();
         keys = progress.keys();
         foundKeys = progress.count().found();
@@ -74,8 +127,7 @@ final class OperationReport implements OperationListener {
         if (toldAbout.isEmpty() || now - toldOfWaiting > pause) {
             toldAbout = about;
             toldOfWaiting = now;
-            console.err().println((terminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
-            console.err().flush();
+            console.note((terminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
         }
     }
 
@@ -127,14 +179,14 @@ final class OperationReport implements OperationListener {
     }
 
     /** Tells how it ended; returns 0 if everything is done, otherwise 1. */
-    int end(OperationState state, Path journal) {
+    private int end(OperationState state, Path journal) {
         if (terminal) {
-            console.err().println();
+            console.note("");
         }
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            json(state, journal, seconds);
+            console.tell(() -> document(state, journal, seconds), () -> {});
         } else {
             String mark = phase == OperationPhase.DONE ? "[OK]" : "[STOPPED]";
             boolean moves = !state.operation().plan().moves().isEmpty();
@@ -145,24 +197,22 @@ final class OperationReport implements OperationListener {
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
-            console.out().printf(Locale.ROOT, "%s %s in %.2f s.%n", mark, what, seconds);
+            console.printf("%s %s in %.2f s.%n", mark, what, seconds);
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
-                console.out()
-                        .println("[ERR] Step " + (step.number() + 1) + ": "
-                                + names.in(reason(state, step).text()));
+                console.println("[ERR] Step " + (step.number() + 1) + ": "
+                        + names.in(reason(state, step).text()));
             }
             if (phase == OperationPhase.CANCELLED) {
-                console.out().println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
+                console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
-                remedies(state).forEach(console.out()::println);
-                console.out()
-                        .println(
-                                state.hasChangedNothing()
-                                        ? "Nothing was changed."
-                                        : "To continue, run clusterarium cluster resume; to undo, add --roll-back.");
+                remedies(state).forEach(console::println);
+                console.println(
+                        state.hasChangedNothing()
+                                ? "Nothing was changed."
+                                : "To continue, run clusterarium cluster resume; to undo, add --roll-back.");
             }
         }
-        console.out().flush();
+
         return phase == OperationPhase.DONE ? 0 : 1;
     }
 
@@ -207,25 +257,62 @@ final class OperationReport implements OperationListener {
         };
     }
 
-    private void json(OperationState state, Path journal, double seconds) {
-        ObjectNode json = new ObjectMapper()
-                .createObjectNode()
-                .put("ok", state.phase() == OperationPhase.DONE)
-                .put("phase", state.phase().name())
-                .put("slots", slots)
-                .put("keys", keys)
-                .put("foundKeys", foundKeys)
-                .put("seconds", seconds)
-                .put("journal", journal.toString());
-        ArrayNode failures = json.putArray("failures");
+    /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
+    private boolean complainOfKeysLeft(Connection connection) {
+        ClusterSurvey now = connection.again().survey(Set.of(Measure.KEYS));
+        List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
+        FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
+        left.forEach(finding -> console.complain(words.what(finding) + examples(finding, connection) + "."
+                + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));
+        return !left.isEmpty();
+    }
+
+    /** To decide about them, the user wants to look at some. */
+    private static String examples(Finding finding, Connection connection) {
+        if (!(finding instanceof Finding.StrayKeys stray)) {
+            return "";
+        }
+        NodeAddress address = connection.answers().stream()
+                .filter(answer -> answer.id().equals(Optional.of(stray.node())))
+                .findFirst()
+                .orElseThrow()
+                .address();
+        List<String> names = stray.slots().stream()
+                .limit(MOST_EXAMPLES)
+                .mapToObj(slot -> new SlotPlace(slot, 0).list(MOST_EXAMPLES))
+                .flatMap(list -> connection.gateway().watcher().ask(address, list).texts().stream())
+                .limit(MOST_EXAMPLES)
+                .map(KeyName::of)
+                .toList();
+        return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");
+    }
+
+    private Document document(OperationState state, Path journal, double seconds) {
+        List<Failure> failures = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.FAILED)) {
             Reason reason = reason(state, step);
-            failures.addObject()
-                    .put("step", step.number())
-                    .put("code", reason.what().name())
-                    .put("reason", names.in(reason.text()))
-                    .put("remedy", Remedy.of(reason).name());
+            failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
         }
-        console.out().println(json);
+        return new Document(
+                state.phase() == OperationPhase.DONE,
+                state.phase(),
+                slots,
+                keys,
+                foundKeys,
+                seconds,
+                journal,
+                failures);
     }
+
+    record Document(
+            boolean ok,
+            OperationPhase phase,
+            int slots,
+            long keys,
+            long foundKeys,
+            double seconds,
+            Path journal,
+            List<Failure> failures) {}
+
+    record Failure(int step, PlanObstacle code, String reason, Remedy remedy) {}
 }

@@ -1,12 +1,12 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.plan.Balance;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
@@ -22,53 +22,58 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a plan: its steps, what they carry, each node before and after, and what could go wrong. */
 final class PlanReport {
-    private final Jobs.Console console;
+    private final Console console;
     private final Plan plan;
     private final PlanWords words;
     private final ClusterTopology now;
 
     /** @param now empty if no cluster was asked */
-    PlanReport(Jobs.Console console, Plan plan, ClusterTopology now) {
+    PlanReport(Console console, Plan plan, ClusterTopology now) {
         this.console = console;
         this.plan = plan;
         this.now = now;
         this.words = new PlanWords(Locale.ENGLISH, this::name);
     }
 
-    /** The steps alone. */
-    void steps() {
-        console.tell(this::json, this::printSteps);
+    /** Prints a plan with its preview. */
+    static void print(Console console, PreviewedPlan planned) {
+        new PlanReport(console, planned.plan(), planned.topology()).whole(planned);
     }
 
-    void whole(PreviewedPlan draft) {
-        PlanPreview preview = draft.preview();
-        console.tell(() -> json(draft, preview), () -> {
-            boolean isExplained = plan.isEmpty() && !draft.notes().isEmpty();
+    /** The steps alone. */
+    void steps() {
+        console.tell(() -> document(null), this::printSteps);
+    }
+
+    private void whole(PreviewedPlan planned) {
+        PlanPreview preview = planned.preview();
+        console.tell(() -> document(preview(preview, planned.notes())), () -> {
+            boolean isExplained = plan.isEmpty() && !planned.notes().isEmpty();
             if (plan.kind() == PlanKind.FIX && isExplained) {
-                console.out().println("Nothing can be repaired now without a person's decision:");
+                console.println("Nothing can be repaired now without a person's decision:");
             } else if (plan.kind() != PlanKind.REBALANCE || !isExplained) {
                 printSteps();
             }
             printFigures(preview);
             preview.nodes().stream()
                     .filter(NodeChange::isChanged)
-                    .forEach(change -> console.out()
-                            .printf(
-                                    Locale.ROOT,
-                                    "  %s: %s -> %s%s%n",
-                                    name(change.node()),
-                                    shape(change.before()),
-                                    shape(change.after()),
-                                    words.load(plan, change.node())
-                                            .map(load -> "; " + load)
-                                            .orElse("")));
-            preview.risks().forEach(risk -> console.out().println(mark(risk) + " " + words.risk(risk)));
-            draft.notes().forEach(note -> console.out().println("[NOTE] " + note));
+                    .forEach(change -> console.printf(
+                            "  %s: %s -> %s%s%n",
+                            name(change.node()),
+                            shape(change.before()),
+                            shape(change.after()),
+                            words.load(plan, change.node())
+                                    .map(load -> "; " + load)
+                                    .orElse("")));
+            preview.risks().forEach(risk -> console.println(mark(risk) + " " + words.risk(risk)));
+            planned.notes().forEach(note -> console.println("[NOTE] " + note));
         });
     }
 
@@ -78,12 +83,12 @@ final class PlanReport {
 
     private void printSteps() {
         if (plan.isEmpty()) {
-            console.out().println("Nothing to do.");
+            console.println("Nothing to do.");
         }
         for (PlanStep step : plan.steps()) {
-            console.out().println(text(step));
+            console.println(text(step));
             if (step instanceof PlanStep.MoveSlots moved) {
-                words.why(plan, moved.move()).ifPresent(why -> console.out().println("  Why: " + why));
+                words.why(plan, moved.move()).ifPresent(why -> console.println("  Why: " + why));
             }
         }
     }
@@ -107,13 +112,11 @@ final class PlanReport {
             preview.movedKeys()
                     .ifPresent(keys -> line.append(Counted.of(keys, "key")).append(", "));
             preview.movedBytes().ifPresent(bytes -> line.append(bytes).append(" bytes, "));
-            console.out()
-                    .printf(
-                            Locale.ROOT,
-                            "%s, %sabout %s%n",
-                            Counted.of(plan.movedSlots().size(), "slot"),
-                            line,
-                            new Quantities(Locale.ENGLISH).duration(preview.time()));
+            console.printf(
+                    "%s, %sabout %s%n",
+                    Counted.of(plan.movedSlots().size(), "slot"),
+                    line,
+                    new Quantities(Locale.ENGLISH).duration(preview.time()));
         }
     }
 
@@ -132,70 +135,6 @@ final class PlanReport {
         return keys.isPresent() ? ", " + Counted.of(keys.getAsLong(), "key") : "";
     }
 
-    private ObjectNode json() {
-        ObjectNode json =
-                new ObjectMapper().createObjectNode().put("kind", plan.kind().name());
-        json.put("slots", plan.movedSlots().size());
-        ArrayNode moves = json.putArray("moves");
-        for (SlotMove move : plan.moves()) {
-            ObjectNode told = moves.addObject()
-                    .put("from", move.source().value())
-                    .put("to", move.target().value())
-                    .put("count", move.slots().size())
-                    .put("slots", move.slots().toString());
-            words.why(plan, move).ifPresent(why -> told.put("why", why));
-        }
-        plan.balance().ifPresent(balance -> put(json.putObject("balance"), balance));
-        ArrayNode steps = json.putArray("steps");
-        for (PlanStep step : plan.steps()) {
-            steps.addObject().put("kind", WireNames.of(step)).put("text", text(step));
-        }
-        return json;
-    }
-
-    private ObjectNode json(PreviewedPlan draft, PlanPreview preview) {
-        ObjectNode json = json().put("millis", preview.time().leastMillis())
-                .put("mostMillis", preview.time().mostMillis());
-        preview.movedKeys().ifPresent(keys -> json.put("keys", keys));
-        preview.movedBytes().ifPresent(bytes -> json.put("bytes", bytes));
-        ArrayNode nodes = json.putArray("nodes");
-        for (NodeChange change : preview.nodes()) {
-            ObjectNode node = nodes.addObject().put("id", change.node().value());
-            put(node, "before", change.before());
-            put(node, "after", change.after());
-        }
-        ArrayNode risks = json.putArray("risks");
-        for (Risk risk : preview.risks()) {
-            risks.addObject()
-                    .put("level", risk.level().name())
-                    .put("kind", WireNames.of(risk))
-                    .put("text", words.risk(risk));
-        }
-        ArrayNode notes = json.putArray("notes");
-        draft.notes().forEach(notes::add);
-        return json;
-    }
-
-    private static void put(ObjectNode json, Balance balance) {
-        ArrayNode masters = json.put("measure", balance.measure().name()).putArray("masters");
-        for (Balance.Load load : balance.masters()) {
-            masters.addObject()
-                    .put("id", load.node().value())
-                    .put("before", load.before())
-                    .put("after", load.after())
-                    .put("share", load.share());
-        }
-    }
-
-    private static void put(ObjectNode json, String name, Optional<NodeState> shape) {
-        shape.ifPresent(known -> {
-            ObjectNode node = json.putObject(name).put("slots", known.slots().size());
-            known.master().ifPresent(master -> node.put("master", master.value()));
-            known.keys().ifPresent(keys -> node.put("keys", keys));
-            known.bytes().ifPresent(bytes -> node.put("bytes", bytes));
-        });
-    }
-
     private String name(NodeId id) {
         return now.node(id)
                 .map(ClusterNode::address)
@@ -205,4 +144,80 @@ final class PlanReport {
                 .map(address -> address + " (" + id.shortForm() + "...)")
                 .orElse(id.value());
     }
+
+    private Document document(@Nullable Preview preview) {
+        return new Document(
+                plan.kind(),
+                plan.movedSlots().size(),
+                plan.moves().stream()
+                        .map(move -> new Move(
+                                move.source(), move.target(), move.slots().size(), move.slots(), words.why(plan, move)))
+                        .toList(),
+                plan.balance().map(Loads::of),
+                plan.steps().stream()
+                        .map(step -> new Step(WireNames.of(step), text(step)))
+                        .toList(),
+                preview);
+    }
+
+    private Preview preview(PlanPreview preview, List<String> notes) {
+        return new Preview(
+                preview.time().leastMillis(),
+                preview.time().mostMillis(),
+                preview.movedKeys(),
+                preview.movedBytes(),
+                preview.nodes().stream()
+                        .map(one -> new Node(
+                                one.node(),
+                                one.before().map(State::of),
+                                one.after().map(State::of)))
+                        .toList(),
+                preview.risks().stream()
+                        .map(risk -> new Warning(risk.level(), WireNames.of(risk), words.risk(risk)))
+                        .toList(),
+                notes);
+    }
+
+    record Document(
+            PlanKind kind,
+            int slots,
+            List<Move> moves,
+            Optional<Loads> balance,
+            List<Step> steps,
+            @JsonUnwrapped @Nullable Preview preview) {}
+
+    record Move(NodeId from, NodeId to, int count, SlotSet slots, Optional<String> why) {}
+
+    record Loads(Measure measure, List<Load> masters) {
+        static Loads of(Balance balance) {
+            return new Loads(
+                    balance.measure(),
+                    balance.masters().stream()
+                            .map(load -> new Load(load.node(), load.before(), load.after(), load.share()))
+                            .toList());
+        }
+    }
+
+    record Load(NodeId id, long before, long after, long share) {}
+
+    record Step(String kind, String text) {}
+
+    record Preview(
+            long millis,
+            long mostMillis,
+            OptionalLong keys,
+            OptionalLong bytes,
+            List<Node> nodes,
+            List<Warning> risks,
+            List<String> notes) {}
+
+    record Node(NodeId id, Optional<State> before, Optional<State> after) {}
+
+    record State(int slots, Optional<NodeId> master, OptionalLong keys, OptionalLong bytes) {
+        static State of(NodeState node) {
+            return new State(node.slots().size(), node.master(), node.keys(), node.bytes());
+        }
+    }
+
+    record Warning(Risk.Level level, String kind, String text) {}
 }

@@ -1,20 +1,30 @@
 package org.clusterarium.app.console;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.preflight.MoveRisks;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.Quantities;
 
 /**
  * A plan, and what it was made from.
  *
- * @param notes what a person should know besides: what the plan leaves as it is
- * @param found what a look at the slots that move has shown
+ * @param notes for the user, such as what the plan leaves out
+ * @param found what the slots that move hold
  * @param pace at which its keys will move
  */
 record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
@@ -34,7 +44,7 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                 plan, survey, isDone ? List.of("All slots of this plan are where it would bring them") : List.of());
     }
 
-    PreviewedPlan with(MoveContents contents) {
+    private PreviewedPlan with(MoveContents contents) {
         return new PreviewedPlan(plan, survey, notes, contents, pace);
     }
 
@@ -50,5 +60,86 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         return PlanPreview.of(plan, found.in(survey.picture()), rates, byServers)
                 .with(found.risks());
+    }
+
+    /** The deployment before the plan. */
+    ClusterTopology topology() {
+        return survey.picture().topology();
+    }
+
+    /** With what the slots that move hold. This reads their keys. */
+    PreviewedPlan measured(OperationContext context, Console console) {
+        return with(MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
+    }
+
+    /** Only with the risk that the chosen pace does not hold, for users who do not wait for a preview. */
+    PreviewedPlan withPaceRisk(OperationContext context) {
+        if (!pace.isLimited() || plan.moves().isEmpty()) {
+            return this;
+        }
+        return with(MoveContents.ofRisks(
+                MoveRisks.ofPace(context, plan, topology()).stream().toList()));
+    }
+
+    /** For {@code --yes}: other users see this among the risks of the plan. */
+    void requireWrites() {
+        for (Risk risk : preview().risks()) {
+            if (risk instanceof Risk.WritesStop stop) {
+                throw refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            }
+        }
+    }
+
+    /** The same of replicas that are too small for the data of their masters. If a master is dead, any heir is better than none. */
+    void requireRoomOfHeirs() {
+        ClusterTopology now = topology();
+        for (Risk risk : preview().risks()) {
+            if (risk instanceof Risk.Memory(var heir, var used, var most, var guess)
+                    && plan.moves().isEmpty()
+                    && now.node(heir)
+                            .flatMap(ClusterNode::masterId)
+                            .flatMap(now::node)
+                            .filter(ClusterNode::isUsable)
+                            .isPresent()) {
+                throw refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
+            }
+        }
+    }
+
+    /** @param option that does it all the same */
+    private static RefusedException refused(String option, PlanObstacle what, Object... facts) {
+        RefusedException refused = new RefusedException(what, facts);
+        String message = String.valueOf(refused.getMessage());
+        return new RefusedException(
+                message + (message.endsWith(".") ? "" : ".") + " Nothing was changed; " + option
+                        + " does it all the same.",
+                refused.reason());
+    }
+
+    /** Tells the user that keys are still being measured. */
+    private static final class KeyProgress implements SurveyProgress {
+        private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+        private final Console console;
+        private final Quantities quantities = new Quantities(Locale.ENGLISH);
+        private long toldNanos = System.nanoTime();
+
+        KeyProgress(Console console) {
+            this.console = console;
+        }
+
+        @Override
+        public synchronized void reached(Counts counts) {
+            long now = System.nanoTime();
+            if (now - toldNanos > PAUSE_NANOS) {
+                toldNanos = now;
+                console.note("Checking the keys that would move: " + quantities.count(counts.questions()) + " so far.");
+            }
+        }
+
+        @Override
+        public boolean isWanted() {
+            return true;
+        }
     }
 }

@@ -5,14 +5,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Properties;
-import picocli.CommandLine;
 
 /** The version of the build, for {@code --version} and the window. */
-public final class ProductVersion implements CommandLine.IVersionProvider {
-    @Override
-    public String[] getVersion() {
-        return lines().toArray(String[]::new);
-    }
+public final class ProductVersion {
+    private ProductVersion() {}
 
     /** The version of the program, then what it runs on. */
     public static List<String> lines() {

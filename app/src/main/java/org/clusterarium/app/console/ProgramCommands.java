@@ -11,7 +11,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -51,17 +50,13 @@ final class ProgramCommands {
     @Command(
             name = "version",
             description = "Prints the version, and the folders in which the program saves its files.")
-    static final class Version implements Callable<Integer> {
-        @Mixin
-        private final OutputOptions on = new OutputOptions();
-
+    static final class Version extends BaseCommand {
         @Override
-        public Integer call() {
-            PrintWriter out = on.console().out();
-            ProductVersion.lines().forEach(out::println);
-            on.jobs().folders().forEach((what, folder) -> out.println(what + ": " + folder));
-            out.flush();
-            return CommandLine.ExitCode.OK;
+        int run() {
+            ProductVersion.lines().forEach(console::println);
+            console.println("Audit log, journals and history: " + environment.stateFolder());
+            console.println("Settings: " + environment.settingsFile());
+            return 0;
         }
     }
 
@@ -122,11 +117,6 @@ final class ProgramCommands {
                 }
             }
         }
-    }
-
-    /** Whether the words begin with a command that speaks of all others. */
-    static boolean needAll(String... words) {
-        return words.length > 0 && Set.of("help", "completion", "shell-files").contains(words[0]);
     }
 
     /** All of them are few and small, but a command of a group is started so often that it goes without. */

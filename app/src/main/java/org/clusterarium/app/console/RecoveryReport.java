@@ -1,11 +1,9 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -16,12 +14,12 @@ import org.clusterarium.views.words.PlanWords;
 
 /** Tells what is left of an operation that was not brought to its end. */
 final class RecoveryReport {
-    private final Jobs.Console console;
+    private final Console console;
     private final PlanWords words;
     private final PlainNames names;
     private final String seed;
 
-    RecoveryReport(Jobs.Console console, ClusterTopology now) {
+    RecoveryReport(Console console, ClusterTopology now) {
         this.console = console;
         this.words = PlanWords.ofAddresses(now, Locale.ENGLISH);
         this.names = new PlainNames(now, List.of());
@@ -34,56 +32,33 @@ final class RecoveryReport {
 
     /** No operation was left; returns 1 if a journal could not be read, because then it is unknown. */
     int nothing(List<Path> unreadable) {
-        if (console.json()) {
-            ObjectNode json = json(unreadable.isEmpty());
-            unreadable.stream().map(Path::toString).forEach(json.putArray("unreadable")::add);
-            console.out().println(json);
-        } else if (unreadable.isEmpty()) {
-            console.out().println("Nothing is left to do: every operation on this cluster was brought to its end.");
-        }
-        console.out().flush();
+        console.tell(() -> new NothingDocument(unreadable.isEmpty(), unreadable), () -> {
+            if (unreadable.isEmpty()) {
+                console.println("Nothing is left to do: every operation on this cluster was brought to its end.");
+            }
+        });
         return unreadable.isEmpty() ? 0 : 1;
     }
 
     /** Journals that cannot be read do no harm any more; returns 0. */
     int putAside(List<Path> unreadable) {
-        if (console.json()) {
-            ObjectNode json = json(true);
-            unreadable.stream().map(Path::toString).forEach(json.putArray("putAside")::add);
-            console.out().println(json);
-        } else {
-            unreadable.forEach(path -> console.out().println("Put aside: " + path.getFileName()));
-            console.out().println("clusterarium cluster check " + seed + " tells whether slots were left open.");
-        }
-        console.out().flush();
+        console.tell(() -> new PutAsideDocument(true, unreadable), () -> {
+            unreadable.forEach(path -> console.println("Put aside: " + path.getFileName()));
+            console.println("clusterarium cluster check " + seed + " tells whether slots were left open.");
+        });
         return 0;
     }
 
     /** What each step needs; returns 1 if something is left to do. */
     int tell(Recovery recovery, Path journal, boolean isInUse) {
-        if (console.json()) {
-            ObjectNode json = recovery(recovery, journal, recovery.isComplete());
-            json.put("inUse", isInUse).put("canResume", recovery.canResume());
-            ArrayNode steps = json.putArray("steps");
-            for (StepAdvice advice : recovery.steps()) {
-                steps.addObject()
-                        .put("step", advice.step().number())
-                        .put("verdict", advice.verdict().name())
-                        .put("reason", advice.reason().map(this::told).orElse(""));
-            }
-            console.out().println(json);
-        } else {
-            console.out().println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
+        console.tell(() -> document(recovery, journal, isInUse), () -> {
+            console.println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
             recovery.steps().stream()
                     .filter(advice -> advice.verdict() != StepAdvice.Verdict.ALREADY_DONE)
-                    .forEach(advice -> console.out()
-                            .println(verdict(advice) + ": " + words.step(advice.resumeAs())
-                                    + advice.reason()
-                                            .map(why -> ": " + told(why))
-                                            .orElse("")));
+                    .forEach(advice -> console.println(verdict(advice) + ": " + words.step(advice.resumeAs())
+                            + advice.reason().map(why -> ": " + told(why)).orElse("")));
             warn(recovery.left());
-        }
-        console.out().flush();
+        });
         return recovery.isComplete() ? 0 : 1;
     }
 
@@ -99,22 +74,24 @@ final class RecoveryReport {
 
     /** It counts as cancelled now; returns 1 if something stays half done, with the way to mend it. */
     int left(List<Reason> left, Path journal) {
-        console.tell(() -> document(left, journal, left.isEmpty()).put("phase", "CANCELLED"), () -> {
-            warn(left);
-            // a node that no member knows any more is out of the reach of a repair
-            boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
-            console.out()
-                    .println(
+        console.tell(
+                () -> new LeftDocument(
+                        left.isEmpty(), journal, left.stream().map(this::told).toList(), OperationPhase.CANCELLED),
+                () -> {
+                    warn(left);
+                    // a node that no member knows any more is out of the reach of a repair
+                    boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
+                    console.println(
                             left.isEmpty()
                                     ? "The operation counts as cancelled; nothing is half done."
                                     : "The operation counts as cancelled, and this stays as it is."
                                             + (canFix ? " clusterarium cluster fix " + seed + " repairs it." : ""));
-        });
+                });
         return left.isEmpty() ? 0 : 1;
     }
 
     private void warn(List<Reason> left) {
-        left.forEach(reason -> console.out().println("[WARNING] " + told(reason)));
+        left.forEach(reason -> console.println("[WARNING] " + told(reason)));
     }
 
     /** With nodes named as a person names them. */
@@ -122,21 +99,36 @@ final class RecoveryReport {
         return names.in(reason.text());
     }
 
-    private ObjectNode recovery(Recovery recovery, Path journal, boolean ok) {
-        ObjectNode json = document(recovery.left(), journal, ok);
-        ArrayNode irreversible = json.putArray("irreversible");
-        recovery.irreversible().forEach(step -> irreversible.add(words.step(step)));
-        return json;
+    private Document document(Recovery recovery, Path journal, boolean isInUse) {
+        return new Document(
+                recovery.isComplete(),
+                journal,
+                recovery.left().stream().map(this::told).toList(),
+                recovery.irreversible().stream().map(words::step).toList(),
+                isInUse,
+                recovery.canResume(),
+                recovery.steps().stream()
+                        .map(one -> new Step(
+                                one.step().number(),
+                                one.verdict(),
+                                one.reason().map(this::told).orElse("")))
+                        .toList());
     }
 
-    private ObjectNode document(List<Reason> halfDone, Path journal, boolean ok) {
-        ObjectNode json = json(ok).put("journal", journal.toString());
-        ArrayNode left = json.putArray("left");
-        halfDone.stream().map(this::told).forEach(left::add);
-        return json;
-    }
+    record Document(
+            boolean ok,
+            Path journal,
+            List<String> left,
+            List<String> irreversible,
+            boolean inUse,
+            boolean canResume,
+            List<Step> steps) {}
 
-    private static ObjectNode json(boolean ok) {
-        return new ObjectMapper().createObjectNode().put("ok", ok);
-    }
+    record Step(int step, StepAdvice.Verdict verdict, String reason) {}
+
+    record NothingDocument(boolean ok, List<Path> unreadable) {}
+
+    record PutAsideDocument(boolean ok, List<Path> putAside) {}
+
+    record LeftDocument(boolean ok, Path journal, List<String> left, OperationPhase phase) {}
 }

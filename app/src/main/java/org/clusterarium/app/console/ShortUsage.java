@@ -21,7 +21,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         CommandLine command = mistake.getCommandLine();
         PrintWriter err = command.getErr();
         String told = message(mistake);
-        FailureDocument.writeIfWanted(List.of(arguments), command.getOut(), told);
+        new Console(command.getOut(), err, List.of(arguments).contains("--json")).writeFailure(told);
         err.println(told);
         if (!printSuggestions(mistake, err)) {
             err.print(command.getHelp().synopsisHeading());

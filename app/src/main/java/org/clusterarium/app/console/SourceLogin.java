@@ -31,15 +31,15 @@ final class SourceLogin {
     private @Nullable String refused;
 
     /**
-     * The server as it is to be talked to.
+     * The server with this login.
      *
      * @param address empty if only the plan tells
      * @throws CommandLine.ParameterException if a password is an argument
      */
-    OtherServer at(Optional<NodeAddress> address, OutputOptions on) {
+    ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
         if (refused != null) {
-            throw on.bad(ConnectionArguments.NO_PASSWORDS);
+            throw command.bad(ServerCommand.NO_PASSWORDS);
         }
-        return new OtherServer(address, user, passwordFile, ask);
+        return new ConnectionRequest.OtherServer(address, user, passwordFile, ask);
     }
 }

@@ -1,64 +1,75 @@
 package org.clusterarium.app.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.words.InvestigationWords;
+import picocli.CommandLine.Option;
 
-/** Writes what an investigation has found: the answer, then the table. */
+/** Writes an answer and its table. Its options say how the table is sorted, filtered and written. */
 final class TableReport {
     /** Longer cells push the rest of their row to the right. */
     private static final int WIDEST = 40;
 
-    private final Jobs.Console console;
-    private final InvestigationWords words;
+    @Option(names = "--sort", paramLabel = "COLUMN", defaultValue = "", description = "Sort by this column of --csv.")
+    private String sort = "";
 
-    TableReport(Jobs.Console console, InvestigationWords words) {
-        this.console = console;
-        this.words = words;
+    @Option(
+            names = "--filter",
+            paramLabel = "TEXT",
+            defaultValue = "",
+            description = "Only rows with this text. A * stands for any text: 'maxmemory*'")
+    private String filter = "";
+
+    @Option(names = "--csv", description = "Write the table as CSV.")
+    private boolean csv;
+
+    void validate(BaseCommand command) {
+        if (csv && command.console.json()) {
+            throw command.bad("Choose --csv or --json.");
+        }
     }
 
     /** @param notes what is missing or worth knowing besides */
-    void tell(InvestigationWords.Summary summary, Table whole, Investigation.Layout layout, List<String> notes) {
-        Table sorted = layout.sort().isEmpty() ? whole : whole.sortedBy(layout.sort());
-        Table table = layout.filter().isEmpty() ? sorted : sorted.matching(layout.filter());
+    void tell(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
+        Table sorted = sort.isEmpty() ? whole : whole.sortedBy(sort);
+        Table table = filter.isEmpty() ? sorted : sorted.matching(filter);
         if (!console.json()) {
             notes.forEach(console::complain);
         }
-        console.tell(() -> json(summary, table, notes), () -> {
-            if (layout.csv()) {
-                console.out().println(table.csv());
+        console.tell(() -> new Document(summary.answer(), summary.detail(), notes, rows(table)), () -> {
+            if (csv) {
+                console.println(table.csv());
             } else {
-                console.out().println(summary.answer());
+                console.println(summary.answer());
                 if (!summary.detail().isEmpty()) {
-                    console.out().println(summary.detail());
+                    console.println(summary.detail());
                 }
-                print(table);
+                print(console, table);
             }
         });
     }
 
-    private static ObjectNode json(InvestigationWords.Summary summary, Table table, List<String> notes) {
-        ObjectNode json = new ObjectMapper().createObjectNode();
-        json.put("answer", summary.answer()).put("detail", summary.detail());
-        ArrayNode told = json.putArray("notes");
-        notes.forEach(told::add);
-        ArrayNode rows = json.putArray("rows");
+    record Document(String answer, String detail, List<String> notes, List<Map<String, Object>> rows) {}
+
+    private static List<Map<String, Object>> rows(Table table) {
+        List<Map<String, Object>> rows = new ArrayList<>();
         for (List<Object> row : table.rows()) {
-            ObjectNode one = rows.addObject();
+            rows.add(new LinkedHashMap<>());
             for (int i = 0; i < row.size(); i++) {
-                one.putPOJO(table.columns().get(i).name(), table.exact(i, row.get(i)));
+                rows.getLast().put(table.columns().get(i).name(), table.exact(i, row.get(i)));
             }
         }
-        return json;
+        return rows;
     }
 
-    /** Without columns that have nothing to tell. */
-    private void print(Table table) {
+    /** Leaves out empty columns. */
+    private static void print(Console console, Table table) {
+        InvestigationWords words = new InvestigationWords(Locale.ENGLISH);
         int[] columns = IntStream.range(0, table.columns().size())
                 .filter(i -> table.rows().stream().anyMatch(row -> !isNothing(row.get(i))))
                 .toArray();
@@ -79,7 +90,7 @@ final class TableReport {
                         .orElse(0))
                 .toArray();
         if (columns.length > 0) {
-            console.out().println();
+            console.println("");
         }
         for (List<String> line : lines) {
             StringBuilder text = new StringBuilder();
@@ -88,7 +99,7 @@ final class TableReport {
                 String space = " ".repeat(Math.max(0, widths[i] - line.get(i).length()));
                 text.append(isText ? line.get(i) + space : space + line.get(i)).append("  ");
             }
-            console.out().println(text.toString().stripTrailing());
+            console.println(text.toString().stripTrailing());
         }
     }
 

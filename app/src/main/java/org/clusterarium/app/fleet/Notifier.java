@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.history.Http;
 import org.clusterarium.app.servers.survey.WallClock;
+import org.clusterarium.app.storage.Json;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.views.words.IncidentWords;
@@ -74,7 +75,7 @@ public final class Notifier implements AutoCloseable {
     private List<CompletableFuture<Optional<String>>> deliver(
             Notification news, Notifications.Channels channels, List<Duration> pauses) {
         IncidentWords told = words.get();
-        String json = IncidentDocument.of(news, told).toString();
+        String json = Json.write(IncidentDocument.of(news, told));
         String title = told.title(news);
         String summary = told.summary(news.incident());
         List<CompletableFuture<Optional<String>>> results = new ArrayList<>();

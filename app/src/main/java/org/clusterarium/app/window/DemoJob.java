@@ -1,8 +1,5 @@
 package org.clusterarium.app.window;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,14 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.clusterarium.app.console.Console;
 import org.clusterarium.app.console.FreePorts;
-import org.clusterarium.app.console.Jobs;
+import org.clusterarium.app.console.StoryLine;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.storage.RecordingStore;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.lesson.FailoverScript;
 import org.clusterarium.model.lesson.FailoverScript.Moment;
 import org.clusterarium.model.trace.FailoverStory;
@@ -34,9 +33,9 @@ final class DemoJob {
     private static final String RECORDING = "failover" + RecordingStore.SUFFIX;
 
     private final Path folder;
-    private final Jobs.Console console;
+    private final Console console;
 
-    DemoJob(Path folder, Jobs.Console console) {
+    DemoJob(Path folder, Console console) {
         this.folder = folder;
         this.console = console;
     }
@@ -49,15 +48,14 @@ final class DemoJob {
                 options,
                 port -> say("Ports from " + options.basePort() + " are in use; using ports from " + port + "."))) {
             return play(lab, options);
-        } catch (LabStartException | DemoFailure | WindowException e) {
-            console.err().println("clusterarium: " + e.getMessage());
+        } catch (LabStartException | WindowException e) {
+            return console.failed(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            console.err().println("clusterarium: the demo's files could not be written: " + e.getMessage());
+            return console.failed("the demo's files could not be written: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return 1;
         }
-        console.err().flush();
-        return 1;
     }
 
     private int play(LabSession lab, LabOptions options) throws InterruptedException, IOException {
@@ -81,33 +79,33 @@ final class DemoJob {
         Optional<FailoverStory> story = FailoverStory.latest(cluster.timeline(), cluster.nowMicros());
         StoryFormatter formatter = new StoryFormatter(Locale.ENGLISH);
         List<StorySentence> sentences = formatter.sentences(story, cluster.latest());
-        console.tell(() -> json(sentences, cluster.latest(), frames, recording), () -> {
-            story.ifPresent(told -> console.out().print(formatter.asText(told, sentences, cluster.latest())));
-            frames.forEach(frame -> console.out().println("Frame      " + frame));
-            console.out().println("Recording  " + recording);
-        });
+        ProbeReport writes = cluster.latest().probe();
+        console.tell(
+                () -> new Document(
+                        StoryLine.of(sentences),
+                        writes.acknowledged(),
+                        writes.refused(),
+                        writes.lost(),
+                        frames,
+                        recording),
+                () -> {
+                    story.ifPresent(told -> console.out().print(formatter.asText(told, sentences, cluster.latest())));
+                    frames.forEach(frame -> console.println("Frame      " + frame));
+                    console.println("Recording  " + recording);
+                });
     }
 
-    private static ObjectNode json(
-            List<StorySentence> story, DeploymentSnapshot snapshot, List<Path> frames, Path recording) {
-        ObjectNode json = new ObjectMapper().createObjectNode();
-        ArrayNode lines = json.putArray("story");
-        story.forEach(sentence -> lines.addObject()
-                .put("sinceFaultMicros", sentence.sinceFaultMicros())
-                .put("text", sentence.text()));
-        json.put("acknowledged", snapshot.probe().acknowledged());
-        json.put("refused", snapshot.probe().refused());
-        snapshot.probe().lost().ifPresent(lost -> json.put("lost", lost));
-        ArrayNode pictures = json.putArray("frames");
-        frames.forEach(frame -> pictures.add(frame.toString()));
-        json.put("recording", recording.toString());
-        return json;
-    }
+    record Document(
+            List<StoryLine> story,
+            long acknowledged,
+            long refused,
+            OptionalLong lost,
+            List<Path> frames,
+            Path recording) {}
 
     private void say(String text) {
         if (!console.json()) {
-            console.out().println(text);
-            console.out().flush();
+            console.println(text);
         }
     }
 
@@ -127,12 +125,12 @@ final class DemoJob {
             this.patience = nodeTimeout.multipliedBy(3).plus(SLACK);
         }
 
-        /** @throws DemoFailure if the cluster does not heal in time */
+        /** @throws WindowException if the cluster does not heal in time */
         void play() throws InterruptedException, IOException {
             for (Moment moment : Moment.values()) {
                 Patience.until(moment.text(), patience, () -> failure.isPresent() || script.reaches(moment));
                 if (failure.isPresent()) {
-                    throw new DemoFailure(String.valueOf(failure.get().getMessage()));
+                    throw new WindowException(String.valueOf(failure.get().getMessage()));
                 }
                 frames.take((moment.ordinal() + 1) + "-"
                         + moment.name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -172,13 +170,13 @@ final class DemoJob {
         /**
          * Returns as soon as the condition holds.
          *
-         * @throws DemoFailure if it does not within the time
+         * @throws WindowException if it does not within the time
          */
         static void until(String what, Duration atMost, BooleanSupplier condition) throws InterruptedException {
             long deadline = System.nanoTime() + atMost.toNanos();
             while (!condition.getAsBoolean()) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new DemoFailure("Waited " + atMost.toSeconds() + " s in vain until " + what);
+                    throw new WindowException("Waited " + atMost.toSeconds() + " s in vain until " + what);
                 }
                 TimeUnit.MILLISECONDS.sleep(STEP_MILLIS);
             }

@@ -16,10 +16,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.console.ExperimentArguments;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.LabBorder;
-import org.clusterarium.app.console.RemoteAccess;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.OneShotClient;
 import org.clusterarium.app.servers.lab.LabSession;
@@ -178,9 +178,8 @@ public final class OwnLabs implements Labs, AutoCloseable {
             String[] words = arguments.toArray(String[]::new);
             StringWriter printed = new StringWriter();
             PrintWriter writer = new PrintWriter(printed);
-            RemoteAccess access = new RemoteAccess(new Properties(), all, Optional.of(border));
             CommandLine line = ExperimentArguments.restrict(ClusterariumCommand.commandLine(
-                    new Composition(new Properties(), all, InputStream.nullInputStream(), access), words));
+                    new Environment(new Properties(), all, InputStream.nullInputStream(), Optional.of(border)), words));
             line.setOut(writer).setErr(writer).execute(words);
             writer.flush();
             return printed.toString();
@@ -243,7 +242,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         private String run(TypedLine line) {
             if (line.isAboutCluster()) {
                 Map<String, String> environment = line.password()
-                        .map(password -> Map.of(RemoteAccess.PASSWORD_VARIABLE, password))
+                        .map(password -> Map.of(Environment.PASSWORD_VARIABLE, password))
                         .orElse(Map.of());
                 return commandLine.apply(line.words(), environment);
             }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.util.Subscription;
 import org.clusterarium.app.console.FileKind;
-import org.clusterarium.app.console.OperationPlanner;
+import org.clusterarium.app.storage.PlanStore;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -65,7 +65,7 @@ final class PlanFiles extends WindowFiles {
 
     private void save(Plan plan) {
         String name = plan.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        save(FileKind.PLAN, name, file -> OperationPlanner.save(plan, file));
+        save(FileKind.PLAN, name, file -> PlanStore.save(plan, file));
     }
 
     private void open(Path file) {
@@ -75,7 +75,7 @@ final class PlanFiles extends WindowFiles {
     /** @param taker gets the plan on the window's thread */
     private void read(Path chosen, Consumer<Plan> taker) {
         load(FileKind.PLAN, chosen, file -> {
-            Plan plan = OperationPlanner.saved(file);
+            Plan plan = PlanStore.load(file);
             window.onWindowThread(() -> taker.accept(plan));
         });
     }

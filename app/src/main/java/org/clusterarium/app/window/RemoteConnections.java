@@ -1,6 +1,7 @@
 package org.clusterarium.app.window;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import org.clusterarium.app.console.RemoteAccess;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.fleet.Recorder;
 import org.clusterarium.app.history.ForeignHistory;
 import org.clusterarium.app.operation.run.OperationService;
@@ -29,7 +30,6 @@ import org.clusterarium.app.storage.Keychain;
 import org.clusterarium.app.storage.SecretStore;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
-import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 /** The connections of the window: saved in the settings file, their secrets in the keychain, the open ones ended with the window. */
 public final class RemoteConnections implements Connections, AutoCloseable {
     private final WindowViewModel window;
-    private final RemoteAccess access;
+    private final Environment access;
     private final SettingsFile file;
     private final Recorder recorder;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -68,8 +68,8 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     /** Saved ones are read at once. */
     public RemoteConnections(WindowViewModel window, Properties properties, Map<String, String> environment) {
         this.window = window;
-        this.access = new RemoteAccess(properties, environment);
-        this.file = new SettingsFile(SettingsLocation.settingsFile(properties, environment));
+        this.access = new Environment(properties, environment, InputStream.nullInputStream());
+        this.file = new SettingsFile(access.settingsFile());
         this.recorder = new Recorder(access.history(), this::warn);
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
         this.migrations = new WindowMigrations(access, this);
@@ -203,7 +203,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     /** Opens what the command line names. Passwords that are not saved come from the environment, as for commands. */
-    void open(Opening.Connection wanted, RemoteAccess given) {
+    void open(Opening.Connection wanted, Environment given) {
         CompletionStage<Secrets> secrets = wanted.isSaved()
                 ? secretsOf(wanted.settings().name())
                 : CompletableFuture.completedStage(given.secrets());

@@ -1,9 +1,6 @@
 package org.clusterarium.app.window;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.storage.Json;
 
 /**
  * Measures one start of the window and writes what it found to a file: how the installer's figures are taken, and how its AOT cache is
@@ -96,22 +94,16 @@ final class StartReport {
     }
 
     private void write(long formedMillis) {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode report = json.createObjectNode();
-        if (firstPaintMillis.isDone()) {
-            report.put("firstPaintMillis", firstPaintMillis.join());
-        }
-        report.put("labFormedMillis", formedMillis);
-        residentBytes().ifPresent(bytes -> report.put("residentBytes", bytes));
+        OptionalLong painted =
+                firstPaintMillis.isDone() ? OptionalLong.of(firstPaintMillis.join()) : OptionalLong.empty();
         try {
-            Files.writeString(
-                    file,
-                    json.writerWithDefaultPrettyPrinter().writeValueAsString(report) + "\n",
-                    StandardCharsets.UTF_8);
+            Files.writeString(file, Json.indented(new Figures(painted, formedMillis, residentBytes())) + "\n");
         } catch (IOException e) {
             throw new WindowException("The start could not be reported: " + e.getMessage(), e);
         }
     }
+
+    record Figures(OptionalLong firstPaintMillis, long labFormedMillis, OptionalLong residentBytes) {}
 
     /** Known on Linux only. */
     private static OptionalLong residentBytes() {

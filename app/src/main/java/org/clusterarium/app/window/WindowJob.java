@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,18 +16,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
+import org.clusterarium.app.console.Console;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.console.FreePorts;
-import org.clusterarium.app.console.Jobs;
 import org.clusterarium.app.console.ProductVersion;
-import org.clusterarium.app.console.RemoteAccess;
+import org.clusterarium.app.console.Rehearsal;
 import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.app.storage.ChannelsFile;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
-import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Simulations;
@@ -47,19 +45,17 @@ import org.clusterarium.views.words.Messages;
 /** The window on a lab, until it is closed. */
 final class WindowJob {
     private final CompletableFuture<SettingsFile> file;
-    private final Properties properties;
-    private final Map<String, String> environment;
+    private final Environment environment;
     private final Optional<StartReport> report;
-    private final Jobs.Console console;
+    private final Console console;
 
-    WindowJob(Properties properties, Map<String, String> environment, Jobs.Console console) {
+    WindowJob(Environment environment, Console console) {
         // beside the start of the toolkit
-        file = CompletableFuture.supplyAsync(
-                () -> new SettingsFile(SettingsLocation.settingsFile(properties, environment)));
-        this.properties = properties;
+        file = CompletableFuture.supplyAsync(() -> new SettingsFile(environment.settingsFile()));
+
         this.environment = environment;
         this.console = console;
-        report = StartReport.asked(properties);
+        report = StartReport.asked(environment.properties());
     }
 
     /**
@@ -80,8 +76,8 @@ final class WindowJob {
                     window -> announce(window, opening.join()),
                     () -> report.ifPresent(StartReport::painted));
         } catch (WindowException e) {
-            explain(e);
-            return 1;
+            return console.failed(e.getMessage() + System.lineSeparator()
+                    + "Without a display, CLUSTERARIUM_HEADLESS=1 runs the demo instead.");
         }
         SettingsFile.Loaded loaded = loading.join();
         WindowViewModel window = host.window();
@@ -90,11 +86,10 @@ final class WindowJob {
         SettingsKeeper keeper = new SettingsKeeper(window, this::save);
         try (LabLifecycle lifecycle = new LabLifecycle(window, () -> measured(startLab(window, options), host));
                 OwnLabs labs = new OwnLabs(window);
-                RemoteConnections connections = new RemoteConnections(window, properties, environment);
+                RemoteConnections connections =
+                        new RemoteConnections(window, environment.properties(), environment.variables());
                 WindowNotifications notifications = new WindowNotifications(
-                        window,
-                        new ChannelsFile(SettingsLocation.settingsFile(properties, environment)),
-                        connections::isOpen);
+                        window, new ChannelsFile(environment.settingsFile()), connections::isOpen);
                 FleetWatch fleet = new FleetWatch(connections::allowance)) {
             fleet.onStatus(connections::record);
             fleet.onStatus(notifications::note);
@@ -108,7 +103,7 @@ final class WindowJob {
                 case Opening.All all -> connections.reconnect();
                 case Opening.Lab lab -> lifecycle.start();
                 case Opening.Simulation simulation -> labs.simulations().open(simulation.scenario());
-                case Opening.Connection server -> connections.open(server, new RemoteAccess(properties, environment));
+                case Opening.Connection server -> connections.open(server, environment);
                 case Opening.OfFile(Path path) -> openers.open(path, window, lifecycle::start);
             }
             host.awaitClosed();
@@ -126,7 +121,7 @@ final class WindowJob {
 
     /** The first start takes dark or light, high contrast and reduced motion, from the system. On the window's thread. */
     private WindowSettings looks(WindowSettings saved) {
-        if (Files.exists(SettingsLocation.settingsFile(properties, environment))) {
+        if (Files.exists(environment.settingsFile())) {
             return saved;
         }
         Platform.Preferences system = Platform.getPreferences();
@@ -186,12 +181,6 @@ final class WindowJob {
         }
     }
 
-    private void explain(WindowException failure) {
-        console.err().println(failure.getMessage());
-        console.err().println("Without a display, CLUSTERARIUM_HEADLESS=1 runs the demo instead.");
-        console.err().flush();
-    }
-
     /** The choice would be seen for a moment before the lab is there. */
     private static void announce(WindowViewModel window, Opening opening) {
         if (opening instanceof Opening.All) {
@@ -203,7 +192,7 @@ final class WindowJob {
 
     private LabSession measured(LabSession lab, WindowHost host) {
         report.ifPresent(start -> start.formed(() -> {
-            new Rehearsal(properties, environment).run(lab.addresses().getFirst());
+            Rehearsal.run(environment, lab.addresses().getFirst());
             host.close();
         }));
         return lab;
@@ -227,8 +216,7 @@ final class WindowJob {
         try {
             file.join().update(change);
         } catch (IOException e) {
-            console.err().println("The settings could not be saved: " + e.getMessage());
-            console.err().flush();
+            console.complain("The settings could not be saved: " + e.getMessage());
         }
     }
 

@@ -1,18 +1,20 @@
 package org.clusterarium.app.window;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.clusterarium.app.console.HeldSide;
-import org.clusterarium.app.console.RemoteAccess;
+import org.clusterarium.app.console.Environment;
+import org.clusterarium.app.console.MigrationSide;
 import org.clusterarium.app.console.SafeStop;
 import org.clusterarium.app.migration.MigrationService;
 import org.clusterarium.app.migration.Side;
@@ -22,6 +24,7 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Migrations;
+import org.clusterarium.model.migration.Migrations.Outlook;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.text.Failures;
@@ -31,11 +34,11 @@ final class WindowMigrations implements Migrations, AutoCloseable {
     /** A switch is brought to its end first, and the user's command may take 30 s. */
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
-    private final RemoteAccess access;
+    private final Environment access;
     private final RemoteConnections connections;
     private final Set<OpenSides> open = ConcurrentHashMap.newKeySet();
 
-    WindowMigrations(RemoteAccess access, RemoteConnections connections) {
+    WindowMigrations(Environment access, RemoteConnections connections) {
         this.access = access;
         this.connections = connections;
     }
@@ -74,17 +77,25 @@ final class WindowMigrations implements Migrations, AutoCloseable {
     private final class Way {
         private final ConnectionSettings settings;
         private final CompletableFuture<Secrets> secrets;
-        private final HeldSide held;
+        private final CompletableFuture<MigrationSide> held;
 
         Way(End end) {
             settings = end.connection();
             secrets = connections.secretsInUse(settings).toCompletableFuture();
-            held = new HeldSide(access, end, secrets);
+            held = secrets.thenApplyAsync(
+                    known -> {
+                        try {
+                            return MigrationSide.connect(access.with(known), end);
+                        } catch (IOException e) {
+                            throw new CompletionException(e);
+                        }
+                    },
+                    Thread::startVirtualThread);
         }
 
         /** Blocks. */
         Side side() {
-            return held.side()
+            return held.thenApply(MigrationSide::side)
                     .exceptionally(failure -> {
                         throw explained(failure);
                     })
@@ -128,8 +139,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             this.target = target;
         }
 
-        /** A desk reads the record once, and each switch changes the record. */
-        private MigrationService desk() {
+        /** A service reads the record once, and each switch changes the record. */
+        private MigrationService service() {
             return new MigrationService(access.migrations(), source.side(), target.side());
         }
 
@@ -140,8 +151,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         @Override
         public CompletionStage<Outlook> look() {
             return later(() -> {
-                MigrationService desk = desk();
-                return new Outlook(desk.preview(), desk.earlier());
+                MigrationService service = service();
+                return new Outlook(service.preview(), service.earlier());
             });
         }
 
@@ -150,8 +161,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             wasStarted = true;
             return later(() -> {
                 stop();
-                MigrationService desk = desk();
-                Migration migration = desk.start(desk.preview(), accepted, keysPerSecond);
+                MigrationService service = service();
+                Migration migration = service.start(service.preview(), accepted, keysPerSecond);
                 running = Optional.of(migration);
                 SafeStop onSignal = new SafeStop(
                         migration::stop, "The migration did not stop in time. Nothing is lost: you can resume it.");
@@ -165,7 +176,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             wasStarted = true;
             return later(() -> {
                 stop();
-                return desk().finish(reopens);
+                return service().finish(reopens);
             });
         }
 
@@ -189,8 +200,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             running.ifPresent(Migration::stop);
             work.execute(() -> {
                 stop();
-                source.held.close();
-                target.held.close();
+                source.held.thenAccept(MigrationSide::close);
+                target.held.thenAccept(MigrationSide::close);
                 open.remove(this);
                 closed.complete(null);
             });

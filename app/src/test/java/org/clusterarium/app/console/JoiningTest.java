@@ -14,6 +14,7 @@ import org.clusterarium.app.operation.run.OperationRun;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
+import org.clusterarium.app.storage.PlanStore;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.window.Commands;
@@ -91,7 +92,7 @@ class JoiningTest {
         try (OperationRun begun = OperationRun.begin(
                 new OperationContext(admin, SecretSupplier.NONE, admin, folder),
                 new OperationJournals(folder.resolve("state").resolve("operations"), problem -> {}),
-                OperationPlanner.saved(plan),
+                PlanStore.load(plan),
                 ClusterTopology.EMPTY,
                 RunnerOptions.DEFAULT,
                 OperationPace.FULL,

@@ -2,6 +2,7 @@ package org.clusterarium.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -97,8 +98,10 @@ class OtherNetworkTest {
         settings = settings.withAddressMap(ConnectionTester.test(
                         settings, SecretSupplier.NONE, Optional.empty(), Tunnel.NONE, ExchangeListener.NONE)
                 .proposal());
-        RemoteAccess access =
-                new RemoteAccess(new Properties(), new HashMap<>(Map.of("CLUSTERARIUM_STATE_DIR", folder.toString())));
+        Environment access = new Environment(
+                new Properties(),
+                new HashMap<>(Map.of("CLUSTERARIUM_STATE_DIR", folder.toString())),
+                InputStream.nullInputStream());
         try (RemoteSession session = Connector.open(
                 settings,
                 SecretSupplier.NONE,

@@ -3,35 +3,29 @@ package org.clusterarium.app.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ProgramCommandsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-    private final List<Object> opened = new ArrayList<>();
 
     private int execute(String... words) {
-        Jobs jobs = (Jobs) Proxy.newProxyInstance(
-                Jobs.class.getClassLoader(), new Class<?>[] {Jobs.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("folders")) {
-                        return Map.of("Settings", Path.of("here"));
-                    }
-                    opened.add(arguments[0]);
-                    return 0;
-                });
-        return ClusterariumCommand.commandLine(jobs, words)
+        Environment environment = new Environment(
+                new Properties(),
+                Map.of("CLUSTERARIUM_CONFIG_DIR", "here", "CLUSTERARIUM_HEADLESS", "1"),
+                InputStream.nullInputStream());
+        return ClusterariumCommand.commandLine(environment, words)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(words);
@@ -50,6 +44,21 @@ class ProgramCommandsTest {
     }
 
     @Test
+    void tooLittleMemoryIsSaidWithTheWayOut() {
+        CommandLine line = ClusterariumCommand.commandLine(
+                        new Environment(new Properties(), Map.of(), InputStream.nullInputStream()), "version")
+                .addSubcommand("grow", new BaseCommand() {
+                    @Override
+                    int run() {
+                        throw new OutOfMemoryError("Java heap space");
+                    }
+                })
+                .setErr(new PrintWriter(err));
+        assertThat(line.execute("grow")).isEqualTo(CommandLine.ExitCode.SOFTWARE);
+        assertThat(err.toString()).contains("more memory than the program has", "CLUSTERARIUM_OPTS=-Xmx");
+    }
+
+    @Test
     void versionTellsWhereFilesAre() {
         assertThat(execute("version")).isZero();
         assertThat(out.toString()).contains("clusterarium ", "JDK ", "Settings: here");
@@ -57,8 +66,8 @@ class ProgramCommandsTest {
 
     @Test
     void aServerIsOpenedInTheWindowAndAWrongWordIsExplained() {
-        assertThat(execute("10.0.0.1:6379")).isZero();
-        assertThat(opened).containsExactly(new NodeAddress("10.0.0.1", 6379, 0));
+        assertThat(execute("10.0.0.1:6379")).isEqualTo(1);
+        assertThat(err.toString()).contains("no display for the window", "cluster check 10.0.0.1:6379");
         assertThat(execute("clutser")).isEqualTo(2);
         assertThat(err.toString()).contains("'clutser' is not a command, a file, or a server", "clusterarium cluster");
         err.getBuffer().setLength(0);
@@ -119,8 +128,8 @@ class ProgramCommandsTest {
 
     @Test
     void marksAreColouredOnTheirWayToATerminal() {
-        PrintWriter terminal = new ColouredLines(new PrintWriter(out, true));
-        Jobs.Console console = new Jobs.Console(terminal, terminal, false);
+        PrintWriter terminal = new Console.ColouredLines(new PrintWriter(out, true));
+        Console console = new Console(terminal, terminal, false);
 
         console.out().printf("[OK] %s%n", "all\u001b[2J");
         console.out().println("no [OK]");

@@ -192,7 +192,7 @@ class DisturbedMigrationsTest {
                             "-XX:+UseSerialGC",
                             "-cp",
                             System.getProperty("java.class.path"),
-                            "org.clusterarium.app.window.Main",
+                            "org.clusterarium.app.console.Main",
                             "migrate",
                             source.address(),
                             target.address(),

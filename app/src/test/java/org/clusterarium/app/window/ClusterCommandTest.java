@@ -18,6 +18,7 @@ import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.app.support.RealCluster;
@@ -230,7 +231,7 @@ class ClusterCommandTest {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
         return ClusterariumCommand.commandLine(
-                        new Composition(new Properties(), environment, InputStream.nullInputStream()))
+                        new Environment(new Properties(), environment, InputStream.nullInputStream()))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

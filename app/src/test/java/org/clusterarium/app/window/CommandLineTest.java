@@ -9,18 +9,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.clusterarium.app.console.CallRequest;
 import org.clusterarium.app.console.ClusterariumCommand;
-import org.clusterarium.app.console.Jobs;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,7 +111,7 @@ class CommandLineTest {
 
     @Test
     void aCommandIsTheSameWhenTheOthersAreNotMade() {
-        Composition jobs = new Composition(new Properties(), Map.of(), InputStream.nullInputStream());
+        Environment jobs = new Environment(new Properties(), Map.of(), InputStream.nullInputStream());
         CommandLine all = cluster(ClusterariumCommand.commandLine(jobs));
         assertThat(all.getSubcommands()).hasSizeGreaterThan(10).allSatisfy((name, command) -> {
             CommandLine alone = cluster(ClusterariumCommand.commandLine(jobs, "cluster", name));
@@ -126,32 +123,17 @@ class CommandLineTest {
     }
 
     @Test
-    void tooLittleMemoryIsSaidWithTheWayOut() {
-        Jobs jobs = (Jobs) Proxy.newProxyInstance(
-                Jobs.class.getClassLoader(), new Class<?>[] {Jobs.class}, (proxy, method, arguments) -> {
-                    throw new OutOfMemoryError("Java heap space");
-                });
-        CommandLine commands = ClusterariumCommand.commandLine(jobs).setErr(new PrintWriter(err));
-        assertThat(commands.execute("sim", "run", "--seed", "1")).isEqualTo(CommandLine.ExitCode.SOFTWARE);
-        assertThat(err.toString()).contains("more memory than the program has", "CLUSTERARIUM_OPTS=-Xmx");
-    }
-
-    @Test
     void whatFollowsTheWordOfACallBelongsToIt() {
-        List<CallRequest> calls = new ArrayList<>();
-        Jobs jobs = (Jobs) Proxy.newProxyInstance(
-                Jobs.class.getClassLoader(), new Class<?>[] {Jobs.class}, (proxy, method, arguments) -> {
-                    calls.add((CallRequest) arguments[1]);
-                    return 0;
-                });
-        for (String line : new String[] {
-            "cluster call --operate 127.0.0.1:1 SET a -x --json", "cluster call -h a -p 1 SET a -x --json"
-        }) {
-            assertThat(ClusterariumCommand.commandLine(jobs).execute(line.split(" ")))
-                    .isZero();
+        for (String line : List.of(
+                "cluster call --operate 127.0.0.1:1 SET a -x --json", "cluster call -h a -p 1 SET a -x --json")) {
+            CommandLine.ParseResult call =
+                    commandLine().parseArgs(line.split(" ")).subcommand().subcommand();
+            List<String> words =
+                    call.commandSpec().positionalParameters().getFirst().getValue();
+            assertThat(words).endsWith("SET", "a", "-x", "--json").hasSize(line.contains("-h") ? 4 : 5);
+            assertThat(call.hasMatchedOption("--json")).isFalse();
+            assertThat(call.hasMatchedOption("--operate")).isEqualTo(line.contains("--operate"));
         }
-        assertThat(calls).extracting(CallRequest::words).allMatch(List.of("SET", "a", "-x", "--json")::equals);
-        assertThat(calls).extracting(CallRequest::operate).containsExactly(true, false);
     }
 
     private static CommandLine cluster(CommandLine all) {
@@ -202,10 +184,13 @@ class CommandLineTest {
     }
 
     private int execute(String... arguments) {
-        CommandLine commandLine = ClusterariumCommand.commandLine(
-                        new Composition(new Properties(), Map.of(), InputStream.nullInputStream()))
+        return commandLine().execute(arguments);
+    }
+
+    private CommandLine commandLine() {
+        return ClusterariumCommand.commandLine(
+                        new Environment(new Properties(), Map.of(), InputStream.nullInputStream()))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
-        return commandLine.execute(arguments);
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.Environment;
 
 /** The command line in the process of a test, with folders of the test for settings and journals. */
 public final class Commands {
@@ -29,7 +30,7 @@ public final class Commands {
     public int execute(InputStream in, String... arguments) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        return ClusterariumCommand.commandLine(new Composition(new Properties(), environment, in))
+        return ClusterariumCommand.commandLine(new Environment(new Properties(), environment, in))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -17,6 +17,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.support.Eventually;
@@ -164,7 +165,7 @@ class OperationCommandTest {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
         return ClusterariumCommand.commandLine(
-                        new Composition(new Properties(), environment, InputStream.nullInputStream()))
+                        new Environment(new Properties(), environment, InputStream.nullInputStream()))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -3,6 +3,7 @@ package org.clusterarium.app.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -18,7 +19,8 @@ import javafx.application.Platform;
 import javafx.scene.control.ButtonBase;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.clusterarium.app.console.Jobs;
+import org.clusterarium.app.console.Console;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.app.support.Eventually;
@@ -44,9 +46,9 @@ class WindowJobTest {
         Properties properties = new Properties();
         properties.setProperty(SettingsLocation.PROPERTY, folder.toString());
         StringWriter err = new StringWriter();
-        Jobs.Console console = new Jobs.Console(new PrintWriter(err), new PrintWriter(err), false);
+        Console console = new Console(new PrintWriter(err), new PrintWriter(err), false);
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
-                () -> new WindowJob(properties, Map.of(), console)
+                () -> new WindowJob(new Environment(properties, Map.of(), InputStream.nullInputStream()), console)
                         .run(new LabOptions(3, 3, 1, port, 5_000), settings -> new Opening.Lab()),
                 task -> Thread.ofPlatform().daemon().start(task));
 

@@ -9,6 +9,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.Environment;
 
 /**
  * The program's command line in a process that waits for it: each line of its input is one command, with tabs between the words. What the command
@@ -42,7 +43,7 @@ public final class WaitingMain {
     private static void carryOut(String[] words, InputStream typed) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         int code = ClusterariumCommand.commandLine(
-                        new Composition(System.getProperties(), System.getenv(), typed), words)
+                        new Environment(System.getProperties(), System.getenv(), typed), words)
                 .setOut(out)
                 .setErr(out)
                 .execute(words);

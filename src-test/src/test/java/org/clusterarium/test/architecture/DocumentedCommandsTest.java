@@ -3,17 +3,19 @@ package org.clusterarium.test.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.app.console.ClusterariumCommand;
-import org.clusterarium.app.console.Jobs;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.test.Repository;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -26,11 +28,8 @@ class DocumentedCommandsTest {
     private static final Pattern MAVEN_OPTION = Pattern.compile("-(P|pl |Dtest=)'?([\\w.,*-]+)");
 
     private static CommandLine program() {
-        Jobs none = (Jobs) Proxy.newProxyInstance(
-                Jobs.class.getClassLoader(), new Class<?>[] {Jobs.class}, (proxy, method, arguments) -> {
-                    throw new AssertionError("nothing is to be run");
-                });
-        return ClusterariumCommand.commandLine(none);
+        return ClusterariumCommand.commandLine(
+                new Environment(new Properties(), Map.of(), InputStream.nullInputStream()));
     }
 
     @Test

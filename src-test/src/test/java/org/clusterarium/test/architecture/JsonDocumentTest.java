@@ -3,6 +3,9 @@ package org.clusterarium.test.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -37,8 +40,11 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.invariant.Invariant;
 import org.clusterarium.test.Repository;
 import org.junit.jupiter.api.Test;
@@ -53,36 +59,38 @@ class JsonDocumentTest {
 
     /** Which class writes what a section tells. */
     private static final Map<String, String> WRITERS = Map.ofEntries(
-            Map.entry("No result", "console/FailureDocument"),
-            Map.entry("cluster info and cluster check", "console/ClusterReport"),
+            Map.entry("No result", "console/Console"),
+            Map.entry("cluster info and cluster check", "console/CheckCommand"),
             Map.entry("Health", "console/HealthReport"),
-            Map.entry("cluster call", "console/ClusterCall"),
+            Map.entry("cluster call", "console/CallCommand"),
             Map.entry("cluster slowlog, hotkeys, clients, config and latency", "console/TableReport"),
-            Map.entry("cluster key", "console/KeyDocument"),
-            Map.entry("cluster edit-key", "console/KeyEditor"),
-            Map.entry("cluster set-timeout", "console/NodeTimeoutChange"),
+            Map.entry("cluster key", "console/KeyCommand"),
+            Map.entry("cluster edit-key", "console/EditKeyCommand"),
+            Map.entry("cluster set-timeout", "console/SetTimeoutCommand"),
             Map.entry("Plans", "console/PlanReport"),
             Map.entry("Operations", "console/OperationReport"),
             Map.entry("cluster resume without an operation", "console/RecoveryReport"),
             Map.entry("sentinel info and sentinel check", "console/SentinelStatus"),
             Map.entry("keys report", "keys/ReportDocument"),
             Map.entry("incident list, incident show and notifications", "fleet/IncidentDocument"),
-            Map.entry("migrate", "console/MigrateReport"),
-            Map.entry("incident read", "console/LogJob"),
-            Map.entry("lab run", "window/LabJob"),
+            Map.entry("migrate", "console/MigrateJob"),
+            Map.entry("incident read", "console/ReadLogsCommand"),
+            Map.entry("lab run", "console/LabRunCommand"),
             Map.entry("lab test", "console/LabTestReport"),
             Map.entry("lab demo", "window/DemoJob"),
-            Map.entry("sim run", "console/SimulationJob"),
-            Map.entry("sim forecast", "console/ForecastJob"),
-            Map.entry("sim replay", "console/ReplayJob"));
+            Map.entry("sim run", "console/SimRunCommand"),
+            Map.entry("sim forecast", "console/ForecastCommand"),
+            Map.entry("sim replay", "console/SimulationCommand"));
 
-    private static final Pattern WRITTEN = Pattern.compile(
-            "(?:put|putRawValue|putArray|putObject|withArrayProperty|withObjectProperty)\\(\\s*(?:node, )?\"(\\w+)\"");
+    private static final Pattern DOCUMENT_RECORD = Pattern.compile("record \\w*Document\\(");
+    /** Records that are written as one text. */
+    private static final Set<Class<?>> TEXTS = Set.of(NodeId.class, NodeAddress.class, SlotSet.class);
+
     private static final Pattern TOLD = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d[^{}]*(?:\\{\\d[^{}]*}[^{}]*)*}");
 
     @Test
-    void everyFieldIsTold() throws IOException {
+    void everyFieldIsTold() throws IOException, ClassNotFoundException {
         for (String section : Files.readString(DOCUMENT).split(GENERATED)[0].split("(?m)^## ")) {
             String heading = section.lines().findFirst().orElse("");
             if (WRITERS.containsKey(heading)) {
@@ -94,13 +102,9 @@ class JsonDocumentTest {
     @Test
     void everyWriterHasItsSection() throws IOException {
         List<String> writers = SourceRules.javaFiles(ROOT.resolve(SOURCES)).stream()
-                .filter(file -> Stream.of("console", "window", "fleet", "keys")
-                        .anyMatch(folder -> file.getParent().endsWith(folder)))
-                .filter(file -> read(file).contains("import com.fasterxml.jackson.databind.node."))
+                .filter(file -> DOCUMENT_RECORD.matcher(read(file)).find())
                 .map(file -> file.getParent().getFileName() + "/"
                         + file.getFileName().toString().replace(".java", ""))
-                // figures of a start, for benchmarks
-                .filter(name -> !name.equals("window/StartReport"))
                 .toList();
 
         assertThat(writers).containsExactlyInAnyOrderElementsOf(WRITERS.values());
@@ -157,13 +161,36 @@ class JsonDocumentTest {
         return fields;
     }
 
-    private static Set<String> fieldsOf(String writer) {
+    /** Of the records in that class whose names end with Document. */
+    private static Set<String> fieldsOf(String writer) throws ClassNotFoundException {
         Set<String> fields = new TreeSet<>();
-        Matcher written = WRITTEN.matcher(read(ROOT.resolve(SOURCES + writer + ".java")));
-        while (written.find()) {
-            fields.add(written.group(1));
+        Stream.of(Class.forName("org.clusterarium.app." + writer.replace('/', '.'))
+                        .getNestMembers())
+                .filter(type -> type.isRecord() && type.getName().endsWith("Document"))
+                .forEach(type -> addFields(type, fields));
+        if (writer.equals("console/CheckCommand")) {
+            Stream.of(Class.forName("org.clusterarium.app.console.HealthReport$SlotDetails")
+                            .getPermittedSubclasses())
+                    .forEach(type -> addFields(type, fields));
         }
         return fields;
+    }
+
+    private static void addFields(Type type, Set<String> fields) {
+        if (type instanceof ParameterizedType container && container.getRawType() != Map.class) {
+            addFields(container.getActualTypeArguments()[0], fields);
+        } else if (type instanceof Class<?> kind && kind.isRecord() && !TEXTS.contains(kind)) {
+            for (RecordComponent field : kind.getRecordComponents()) {
+                if (Stream.of(field.getAccessor().getAnnotations())
+                        .noneMatch(one -> one.toString().contains("JsonUnwrapped"))) {
+                    fields.add(field.getName());
+                }
+                // the health of a check has a section of its own
+                if (!field.getType().getName().endsWith("HealthReport$Document")) {
+                    addFields(field.getGenericType(), fields);
+                }
+            }
+        }
     }
 
     private static String names() throws IOException {

@@ -69,7 +69,7 @@ public final class Program {
 
     private static List<String> command(String... arguments) {
         List<String> command = java(
-                ARCHIVE, "-p", libraries().toString(), "-m", "org.clusterarium.app/org.clusterarium.app.window.Main");
+                ARCHIVE, "-p", libraries().toString(), "-m", "org.clusterarium.app/org.clusterarium.app.console.Main");
         command.addAll(List.of(arguments));
         return command;
     }

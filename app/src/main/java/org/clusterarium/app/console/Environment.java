@@ -1,0 +1,268 @@
+package org.clusterarium.app.console;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.clusterarium.app.operation.run.OperationJournals;
+import org.clusterarium.app.servers.AuditLog;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
+import org.clusterarium.app.servers.NodeSecret;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.app.servers.SshTunnel;
+import org.clusterarium.app.storage.Keychain;
+import org.clusterarium.app.storage.KnownServers;
+import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.app.storage.SecretStore;
+import org.clusterarium.app.storage.SettingsFile;
+import org.clusterarium.app.storage.SettingsLocation;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a command gets from its process, and what follows from that: folders, saved connections, passwords and the audit log.
+ *
+ * @param variables of the environment
+ * @param in what the user types
+ * @param border of the only lab whose servers may be reached; empty for all servers
+ */
+public record Environment(
+        Properties properties, Map<String, String> variables, InputStream in, Optional<LabBorder> border) {
+    /** Environment variable with the password, as redis-cli names it. */
+    public static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
+    /** The same for a server outside the deployment. */
+    public static final String OTHER_PASSWORD_VARIABLE = "CLUSTERARIUM_FROM_AUTH";
+    /** The same for Sentinels that have a password of their own. */
+    public static final String SENTINEL_PASSWORD_VARIABLE = "CLUSTERARIUM_SENTINEL_AUTH";
+    /** The same for the SSH server, or for the key file. */
+    public static final String SSH_PASSWORD_VARIABLE = "CLUSTERARIUM_SSH_PASSWORD";
+
+    public Environment(Properties properties, Map<String, String> variables, InputStream in) {
+        this(properties, variables, in, Optional.empty());
+    }
+
+    /** @throws IllegalArgumentException if no connection of the name is saved, or a server may not be reached */
+    public ConnectionSettings settings(ConnectionRequest request) {
+        if (border.isPresent()) {
+            request.seeds().forEach(border.get()::require);
+        }
+        if (request.saved().isEmpty()) {
+            return request.settings();
+        }
+        String name = request.saved().get();
+        ConnectionSettings saved = saved().stream()
+                .filter(connection -> connection.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No connection is saved as " + name));
+        ConnectionSettings given = request.settings();
+        TlsSettings tls = given.tls().enabled() ? given.tls() : saved.tls();
+        return new ConnectionSettings(
+                saved.name(),
+                saved.label(),
+                request.seeds().isEmpty() ? saved.seeds() : request.seeds(),
+                given.user().isEmpty() ? saved.user() : given.user(),
+                tls,
+                given.ssh().enabled() ? given.ssh() : saved.ssh(),
+                saved.addressMap().with(given.addressMap().entries()),
+                saved.lastKnown(),
+                saved.allowance(),
+                saved.listing());
+    }
+
+    /** The connections that the window has saved. */
+    List<ConnectionSettings> saved() {
+        return new SettingsFile(settingsFile())
+                .connections(
+                        problem -> LoggerFactory.getLogger(Environment.class).warn("{}", problem));
+    }
+
+    /** A connection that is only named has its own label, as in the window; addresses have those of all connections that lead there. */
+    ProductionGuard guard(ConnectionRequest request, ConnectionSettings settings, String confirmation) {
+        return new ProductionGuard(settings, request.seeds().isEmpty() ? List.of() : saved(), confirmation);
+    }
+
+    /** The password from file, terminal, environment or keychain, in this order; none if there is none. */
+    public SecretSupplier secrets(ConnectionRequest request, ConnectionSettings settings) throws IOException {
+        Optional<NodeSecret> own = NodeSecret.given(settings.user(), password(request));
+        Optional<String> address =
+                request.other().flatMap(ConnectionRequest.OtherServer::address).map(NodeAddress::hostAndPort);
+        if (address.isEmpty()) {
+            return node -> own;
+        }
+        Optional<NodeSecret> ofOther = otherSecret(request);
+        return node -> node.hostAndPort().equals(address.get()) ? ofOther : own;
+    }
+
+    /** For the server outside the deployment; none if it was not given. */
+    private Optional<NodeSecret> otherSecret(ConnectionRequest request) throws IOException {
+        if (request.other().isEmpty()) {
+            return Optional.empty();
+        }
+        ConnectionRequest.OtherServer other = request.other().get();
+        return NodeSecret.given(other.user(), given(other.passwordFile(), other.ask(), OTHER_PASSWORD_VARIABLE));
+    }
+
+    /** Logs in at the server from which a plan imports keys, if the user gave a login for it. */
+    void logInAtSource(Connection connection, ConnectionRequest request, Plan plan) throws IOException {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.ImportKeys keys) {
+                otherSecret(request)
+                        .ifPresent(secret -> connection.gateway().logIn(keys.source(), Optional.of(secret)));
+                return;
+            }
+        }
+    }
+
+    /** Of Sentinels that have a login of their own; none if it was not given. */
+    public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
+        return NodeSecret.given(
+                request.sentinels().user(),
+                given(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
+                        .or(() -> request.saved()
+                                .flatMap(name -> Keychain.open().read(name, SecretStore.Purpose.SENTINELS))));
+    }
+
+    private Optional<char[]> password(ConnectionRequest request) throws IOException {
+        return given(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
+                .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, SecretStore.Purpose.SERVERS)));
+    }
+
+    /** Those in the environment. */
+    public Secrets secrets() {
+        return new Secrets(
+                variable(PASSWORD_VARIABLE), variable(SSH_PASSWORD_VARIABLE), variable(SENTINEL_PASSWORD_VARIABLE));
+    }
+
+    private Optional<char[]> variable(String name) {
+        return Optional.ofNullable(variables.get(name))
+                .filter(value -> !value.isEmpty())
+                .map(String::toCharArray);
+    }
+
+    private Optional<char[]> given(Optional<Path> file, boolean ask, String name) throws IOException {
+        if (file.isPresent()) {
+            try (BufferedReader lines = Files.newBufferedReader(file.get())) {
+                @Nullable String line = lines.readLine();
+                return Optional.of(line == null ? new char[0] : line.toCharArray());
+            }
+        }
+        if (ask) {
+            java.io.Console console = System.console();
+            if (console == null) {
+                throw new IOException("There is no terminal to ask for the password; use " + name + " or a file");
+            }
+            return Optional.ofNullable(console.readPassword("Please input password: "));
+        }
+        return variable(name);
+    }
+
+    public Tunnel tunnel(ConnectionSettings settings) {
+        if (border.isPresent()) {
+            return border.get().tunnel();
+        }
+        return settings.ssh().enabled() ? ssh(settings.ssh(), settings.name()) : Tunnel.NONE;
+    }
+
+    /** @param name of the connection whose password may be in the keychain */
+    SshTunnel ssh(SshSettings server, String name) {
+        return new SshTunnel(
+                server,
+                () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, SecretStore.Purpose.SSH)));
+    }
+
+    /** It need not exist. */
+    public Path settingsFile() {
+        return SettingsLocation.settingsFile(properties, variables);
+    }
+
+    Path stateFolder() {
+        return SettingsLocation.stateFolder(properties, variables);
+    }
+
+    private Path ownFolder(String name) {
+        return OwnerOnly.closed(stateFolder().resolve(name));
+    }
+
+    /** Where the journals of operations are; it need not exist. */
+    public Path journals() {
+        // an earlier version may have left both folders open to other users
+        backups();
+        return ownFolder("operations");
+    }
+
+    /** @param console gets a line for each journal that cannot be read */
+    OperationJournals journals(Console console) {
+        return new OperationJournals(journals(), console::complain);
+    }
+
+    /** Where operations save copies of data; it need not exist. */
+    Path backups() {
+        return ownFolder("backups");
+    }
+
+    /** Where migrations keep their records and the data on their way; it need not exist. */
+    public Path migrations() {
+        return ownFolder("migrations");
+    }
+
+    /** Whether the environment has a password for a server outside the deployment. */
+    boolean hasOtherPassword() {
+        return variable(OTHER_PASSWORD_VARIABLE).isPresent();
+    }
+
+    /** The same for the source of a migration, whose password is that of {@link #OTHER_PASSWORD_VARIABLE}. */
+    Environment forSource() {
+        Map<String, String> changed = new HashMap<>(variables);
+        changed.put(PASSWORD_VARIABLE, variables.getOrDefault(OTHER_PASSWORD_VARIABLE, ""));
+        return new Environment(properties, changed, in, border);
+    }
+
+    /** The same with these passwords, and none from the environment. */
+    public Environment with(Secrets secrets) {
+        Map<String, String> changed = new HashMap<>(variables);
+        Map.of(
+                        PASSWORD_VARIABLE,
+                        secrets.servers(),
+                        SSH_PASSWORD_VARIABLE,
+                        secrets.ssh(),
+                        SENTINEL_PASSWORD_VARIABLE,
+                        secrets.sentinels())
+                .forEach((name, secret) ->
+                        changed.put(name, secret.map(String::new).orElse("")));
+        return new Environment(properties, changed, in, border);
+    }
+
+    /** Which servers outside clusters belong together. */
+    public KnownServers knownServers() {
+        return new KnownServers(stateFolder().resolve("servers.txt"), Clock.systemUTC());
+    }
+
+    /** Where it is kept what happened to the servers of each connection. */
+    public Path events() {
+        return ownFolder("events");
+    }
+
+    /** The file with the history of all deployments; it need not exist. */
+    public Path history() {
+        return ownFolder("history").resolve("history.sqlite");
+    }
+
+    public AuditLog audit(ConnectionSettings settings) {
+        Path folder = ownFolder("audit");
+        return new AuditLog(folder, settings, properties.getProperty("user.name", "?"), Clock.systemUTC());
+    }
+}

@@ -1,0 +1,131 @@
+package org.clusterarium.app.console;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.Seeds;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.plan.AddNodePlanner;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.PlanWords;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code cluster fix}. */
+@Command(name = "fix", description = "Repairs what 'cluster check' finds. It shows the plan first.")
+final class FixCommand extends OperationCommand.Throttled {
+    @Mixin
+    private final Seeds seeds = new Seeds();
+
+    @Option(
+            names = {"--with-unreachable-masters", "--cluster-fix-with-unreachable-masters"},
+            description = "Give slots of masters that do not answer to other masters, without their keys.")
+    private boolean giveUpSlots;
+
+    @Option(
+            names = "--forget-failed",
+            description = "Remove failed nodes without slots, such as a replica that will not come back.")
+    private boolean forgetFailed;
+
+    @Option(
+            names = "--takeover",
+            description =
+                    "Promote replicas of lost masters, without a vote if there is no majority. Dangerous if the other masters run behind a network split.")
+    private boolean takeOver;
+
+    @Option(
+            names = "--bring-back-keys",
+            description =
+                    "Move keys from wrong nodes to the owner of their slot if it lacks them. A client may have deleted them there.")
+    private boolean bringBackKeys;
+
+    @Option(
+            names = "--delete-differing-copies",
+            description = "Delete keys on wrong nodes, even if the owner of their slot has another value.")
+    private boolean deleteDifferingCopies;
+
+    // redis-cli's; here always done
+    @Option(names = "--cluster-search-multiple-owners", hidden = true)
+    @SuppressWarnings("UnusedVariable")
+    private boolean searchMultipleOwners;
+
+    @Override
+    ConnectionRequest servers() {
+        return request(seeds.all);
+    }
+
+    /** Keys on wrong nodes are found by counting. */
+    @Override
+    Set<Measure> measures() {
+        return Set.of(Measure.KEYS);
+    }
+
+    @Override
+    Connection open(ConnectionRequest request) throws IOException {
+        Connection connection = connect(request, true);
+        // a repair takes single nodes back that lost their nodes.conf
+        if (!connection.strangers().stream()
+                .allMatch(stranger -> stranger.shape().has(Capability.BUS)
+                        && stranger.view().nodes().size() == 1)) {
+            connection.requireOneCluster();
+        }
+        return connection;
+    }
+
+    private Set<FixOption> chosen() {
+        Map<FixOption, Boolean> options = Map.of(
+                FixOption.GIVE_UP_SLOTS, giveUpSlots,
+                FixOption.FORGET_FAILED, forgetFailed,
+                FixOption.TAKE_OVER, takeOver,
+                FixOption.BRING_BACK_KEYS, bringBackKeys,
+                FixOption.DELETE_DIFFERING_COPIES, deleteDifferingCopies);
+        Set<FixOption> chosen = EnumSet.allOf(FixOption.class);
+        chosen.removeIf(option -> !options.getOrDefault(option, false));
+        return chosen;
+    }
+
+    @Override
+    PreviewedPlan plan(Surveyed cluster) {
+        FixPlan plan = FixPlanner.plan(
+                new FixRequest(cluster.survey().observation(), cluster.survey().holdings(), chosen()));
+        PlanWords words = PlanWords.ofAddresses(cluster.topology(), Locale.ENGLISH);
+        Plan steps = plan.plan();
+        for (NodeObservation stranger : cluster.connection().strangers()) {
+            // while others wait for agreement, they would let it join with what it has
+            steps = steps.after(AddNodePlanner.asReplicaAgain(
+                    cluster.picture(),
+                    cluster.candidates().askReturning(stranger.address(), NodeAddress::host),
+                    Optional.empty(),
+                    false));
+        }
+        return cluster.with(
+                steps,
+                plan.left().stream()
+                        .map(left -> words.reason(left)
+                                + FixHints.of(left.what())
+                                        .map(hint -> " (" + hint + ")")
+                                        .orElse(""))
+                        .toList());
+    }
+
+    /** Returns 1 if damage remains. */
+    @Override
+    int perform(Connection connection, PreviewedPlan planned) throws IOException {
+        int exit = super.perform(connection, planned);
+        if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
+            planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
+        }
+        return planned.notes().isEmpty() ? exit : 1;
+    }
+}
