@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.app.servers.FailureText;
 import org.clusterarium.app.servers.ServerGateway;
+import org.clusterarium.app.servers.survey.NodeQueries;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -94,20 +94,18 @@ public final class Side {
 
     /** Of the masters. A survey does not have them for a cluster. */
     private Map<NodeAddress, String> runIds(List<NodeObservation> answers) {
-        Map<NodeAddress, CompletableFuture<NodeReply>> replies = new HashMap<>();
-        answers.stream()
+        List<NodeAddress> masters = answers.stream()
                 .filter(answer -> answer.info().master())
-                .forEach(answer -> replies.put(
-                        answer.address(),
-                        gateway.watcher()
-                                .send(answer.address(), NodeCommand.of("INFO", "server"))
-                                .toCompletableFuture()));
+                .map(NodeObservation::address)
+                .toList();
         Map<NodeAddress, String> runIds = new HashMap<>();
-        // a service that hides the run id is at least told apart by its address
-        replies.forEach((master, reply) -> reply.join()
-                .text()
-                .ifPresent(info ->
-                        runIds.put(master, InfoReply.parse(info).text("run_id").orElse(master.hostAndPort()))));
+        NodeQueries.each(masters, master -> gateway.watcher().send(master, NodeCommand.of("INFO", "server")))
+                .forEach((master, reply) -> {
+                    if (reply instanceof NodeReply.Text) {
+                        // a service that hides the run id is at least told apart by its address
+                        runIds.put(master, InfoReply.of(reply).text("run_id").orElse(master.hostAndPort()));
+                    }
+                });
         return runIds;
     }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -154,7 +153,7 @@ public final class KeyWeights {
 
         private CompletionStage<Search> then(
                 CompletionStage<Search> before, int database, List<SlotPlace> places, List<NodeCommand> lists) {
-            return before.thenCompose(same -> DatabaseCommands.send(gateway, node, database, lists))
+            return before.thenCompose(same -> gateway.sendAll(node, database, lists))
                     .thenCompose(replies -> {
                         List<Heavy> unweighed = new ArrayList<>();
                         for (int i = 0; i < replies.size(); i++) {
@@ -171,8 +170,7 @@ public final class KeyWeights {
             }
             List<Heavy> part = keys.subList(0, Math.min(keys.size(), SlotKeys.PIPELINE));
             long began = System.nanoTime();
-            return DatabaseCommands.send(
-                            gateway,
+            return gateway.sendAll(
                             node,
                             database,
                             part.stream()
@@ -201,8 +199,7 @@ public final class KeyWeights {
 
         /** Strings travel much faster than what both ends have to take apart. */
         private CompletionStage<Void> typed(int database, List<Heavy> found) {
-            return DatabaseCommands.send(
-                            gateway,
+            return gateway.sendAll(
                             node,
                             database,
                             found.stream()

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.survey.SlotMoveCommands;
+import org.clusterarium.app.servers.survey.MasterProbes;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -57,7 +57,7 @@ public record ServerFeatures(
     /** To be sent together; {@link #of} takes the replies. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(
-                            SlotMoveCommands.QUESTION,
+                            MasterProbes.SLOT_MOVE_QUESTION,
                             NodeCommand.of("INFO"),
                             NodeCommand.of("CONFIG", "GET", "cluster-databases"),
                             NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
@@ -90,7 +90,7 @@ public record ServerFeatures(
                         && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
         return new ServerFeatures(
                 version,
-                mixes || loses ? Set.of() : SlotMoveCommands.known(replies.get(0)),
+                mixes || loses ? Set.of() : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
                 databases,
                 filled,

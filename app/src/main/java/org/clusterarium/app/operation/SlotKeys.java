@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -40,8 +39,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
     /** A key that the node holds of a slot; empty if it tells of none. Never fails. */
     public CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
         List<CompletableFuture<List<NodeReply>>> asked = IntStream.range(0, databases)
-                .mapToObj(database -> DatabaseCommands.send(
-                                gateway, node, database, List.of(new SlotPlace(slot, database).list(1)))
+                .mapToObj(database -> gateway.sendAll(node, database, List.of(new SlotPlace(slot, database).list(1)))
                         .exceptionally(refused -> List.of())
                         .toCompletableFuture())
                 .toList();
@@ -66,7 +64,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
         List<NodeCommand> questions = part.stream()
                 .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
                 .toList();
-        return DatabaseCommands.send(gateway, node, database, questions)
+        return gateway.sendAll(node, database, questions)
                 .exceptionally(refused -> List.of())
                 .thenCompose(replies -> {
                     for (int i = 0; i < replies.size(); i++) {

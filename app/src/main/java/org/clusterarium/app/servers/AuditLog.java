@@ -1,7 +1,9 @@
 package org.clusterarium.app.servers;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,7 +11,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.clusterarium.app.servers.ExchangeListener.Exchange;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandText;
@@ -36,6 +41,7 @@ public final class AuditLog implements ExchangeListener {
     private final String person;
     private final Clock clock;
     private final String session;
+    private @Nullable JsonFactory factory;
     private @Nullable FileChannel open;
     private @Nullable Path openFile;
 
@@ -69,7 +75,9 @@ public final class AuditLog implements ExchangeListener {
      * @throws IllegalStateException if changes could not be recorded
      */
     public void beforeOperating() {
-        write(line("mode").put("mode", ConnectionMode.OPERATE.name()));
+        Map<String, Object> line = line("mode");
+        line.put("mode", ConnectionMode.OPERATE.name());
+        write(line);
     }
 
     /**
@@ -91,13 +99,13 @@ public final class AuditLog implements ExchangeListener {
             return;
         }
         List<String> commands = CommandText.ofAll(changing);
-        AuditLine line = line("sent");
+        Map<String, Object> line = line("sent");
         if (commands.size() == 1) {
             line.put("command", commands.get(0));
         }
-        line.put("mode", first.mode().name())
-                .put("node", first.node().hostAndPort())
-                .put("number", first.number());
+        line.put("mode", first.mode().name());
+        line.put("node", first.node().hostAndPort());
+        line.put("number", first.number());
         if (commands.size() > 1) {
             line.put("commands", commands);
         }
@@ -120,7 +128,8 @@ public final class AuditLog implements ExchangeListener {
         if (first == null) {
             return;
         }
-        AuditLine line = line("answered").put("node", first.node().hostAndPort());
+        Map<String, Object> line = line("answered");
+        line.put("node", first.node().hostAndPort());
         if (isOne) {
             line.put("outcome", outcomes.get(0));
         }
@@ -149,20 +158,41 @@ public final class AuditLog implements ExchangeListener {
         return text.length() <= LONGEST_OUTCOME ? text : text.substring(0, LONGEST_OUTCOME) + "…";
     }
 
-    private AuditLine line(String event) {
-        return new AuditLine(Instant.ofEpochMilli(clock.millis()))
-                .put("event", event)
-                .put("who", person)
-                .put("connection", connection.name())
-                .put("label", connection.label().name())
-                .put("user", connection.user().isEmpty() ? "default" : connection.user())
-                .put("session", session);
+    private Map<String, Object> line(String event) {
+        Map<String, Object> line = new LinkedHashMap<>();
+        line.put("time", Instant.ofEpochMilli(clock.millis()).toString());
+        line.put("event", event);
+        line.put("who", person);
+        line.put("connection", connection.name());
+        line.put("label", connection.label().name());
+        line.put("user", connection.user().isEmpty() ? "default" : connection.user());
+        line.put("session", session);
+        return line;
     }
 
-    private synchronized void write(AuditLine line) {
-        Path file = file(line.time());
+    /** Without a mapper: a program that runs for a second has no time to load one. */
+    private byte[] json(Map<String, Object> line) throws IOException {
+        factory = factory == null ? new JsonFactory() : factory;
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = factory.createGenerator(text)) {
+            json.writeStartObject();
+            for (Map.Entry<String, Object> field : line.entrySet()) {
+                json.writeFieldName(field.getKey());
+                if (field.getValue() instanceof List<?> texts) {
+                    json.writeArray(texts.toArray(String[]::new), 0, texts.size());
+                } else {
+                    json.writeObject(field.getValue());
+                }
+            }
+            json.writeEndObject();
+        }
+        return (text + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private synchronized void write(Map<String, Object> line) {
+        Path file = file(String.valueOf(line.get("time")));
         try {
-            OwnerOnly.write(channel(file), line.end());
+            OwnerOnly.write(channel(file), json(line));
         } catch (IOException e) {
             // opened again, it gets the end of a line that was cut off
             openFile = null;
@@ -186,66 +216,5 @@ public final class AuditLog implements ExchangeListener {
         open = opened;
         openFile = file;
         return opened;
-    }
-
-    /** A JSON object in one line, put together as text: a move of slots writes thousands, and a program that runs for a second has no time for a mapper. */
-    static final class AuditLine {
-        private final JsonStringEncoder encoder = JsonStringEncoder.getInstance();
-        private final StringBuilder text = new StringBuilder("{");
-        private final String time;
-
-        /** @param time of what the line tells, its first field */
-        AuditLine(Instant time) {
-            this.time = time.toString();
-            put("time", this.time);
-        }
-
-        /** In ISO 8601, UTC. */
-        String time() {
-            return time;
-        }
-
-        AuditLine put(String name, String value) {
-            name(name);
-            quote(value);
-            return this;
-        }
-
-        AuditLine put(String name, long value) {
-            name(name);
-            text.append(value);
-            return this;
-        }
-
-        AuditLine put(String name, List<String> values) {
-            name(name);
-            char before = '[';
-            for (String value : values) {
-                text.append(before);
-                quote(value);
-                before = ',';
-            }
-            text.append(']');
-            return this;
-        }
-
-        private void name(String name) {
-            if (text.length() > 1) {
-                text.append(',');
-            }
-            quote(name);
-            text.append(':');
-        }
-
-        private void quote(String value) {
-            text.append('"');
-            encoder.quoteAsString(value, text);
-            text.append('"');
-        }
-
-        /** The whole line with its end, as UTF-8. */
-        byte[] end() {
-            return text.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
-        }
     }
 }

@@ -151,7 +151,7 @@ final class RelayWorker implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Takes groups of the batch until there are no more. */
+    /** Takes groups of the batch until none is left. */
     CompletableFuture<Void> carryOut(RelayBatch batch) {
         return CompletableFuture.runAsync(() -> work(batch), thread);
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.clusterarium.app.servers.DataSource.KeyWriter;
 import org.clusterarium.app.servers.ExchangeListener.Exchange;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
@@ -50,10 +51,10 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final Logins logins;
     private final GatewayOptions options;
     private final SocketTransport direct;
-    private final Transport looking;
+    private final Transport polling;
     private final AtomicLong exchanges = new AtomicLong();
     private final CommandCount count = new CommandCount();
-    private final ClusterGateway byHand;
+    private final ClusterGateway single;
     private final Duration typedPatience;
     private volatile ConnectionMode mode;
     private volatile AddressMap routes;
@@ -75,8 +76,8 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.routes = options.routes();
         this.direct = new SocketTransport(options);
         this.typedPatience = isBrief ? options.limits().commandTimeout() : MOST_PATIENCE;
-        this.looking = isBrief ? direct : new LettuceTransport(options);
-        this.byHand = new Face(CommandPolicy::permits, false, looking);
+        this.polling = isBrief ? direct : new LettuceTransport(options);
+        this.single = new View(CommandPolicy::permits, false, polling);
     }
 
     /** For a command line that is over in a second: without lettuce. */
@@ -136,23 +137,23 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
     private void hangUp(NodeAddress server) {
         direct.hangUp(server);
-        looking.hangUp(server);
+        polling.hangUp(server);
     }
 
     /** Sends to where the node that announces the address is reached, as {@link #routes()} says. */
     @Override
     public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-        return byHand.send(node, command);
+        return single.send(node, command);
     }
 
     @Override
     public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
-        return byHand.sendAll(node, commands);
+        return single.sendAll(node, commands);
     }
 
     @Override
     public OwnCommands own(NodeAddress node) {
-        return byHand.own(node);
+        return single.own(node);
     }
 
     @Override
@@ -167,18 +168,18 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     /** {@inheritDoc} Its commands are marked. */
     @Override
     public ClusterGateway watcher() {
-        return new Face(CommandPolicy::permitsLook, true, looking);
+        return new View(CommandPolicy::permitsLook, true, polling);
     }
 
     /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
     @Override
     public ClusterGateway carryingOut() {
-        return new Face(CommandPolicy::permitsStep, false, direct);
+        return new View(CommandPolicy::permitsStep, false, direct);
     }
 
     /** For a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
     public ClusterGateway onKeys() {
-        return new Face(CommandPolicy::permitsOnKey, false, direct);
+        return new View(CommandPolicy::permitsOnKey, false, direct);
     }
 
     /**
@@ -189,7 +190,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
      * @return closing it ends the command, and nothing else
      */
     public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
-        return new TypedFace(traits, new SingleUseTransport(options, typedPatience));
+        return new TypedView(traits, new SingleUseTransport(options, typedPatience));
     }
 
     /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
@@ -283,20 +284,19 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
     }
 
-    /** How commands get to a node, with the answers in order; never fails. */
-    private interface Way {
-        CompletionStage<List<NodeReply>> send();
-    }
-
     private CompletionStage<List<NodeReply>> exchange(
-            NodeAddress node, List<NodeCommand> commands, ConnectionMode now, Face face, Way way) {
+            NodeAddress node,
+            List<NodeCommand> commands,
+            ConnectionMode now,
+            View view,
+            Supplier<CompletionStage<List<NodeReply>>> send) {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("The gateway was closed"));
         }
         List<Exchange> all = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {
             all.add(new Exchange(
-                    exchanges.incrementAndGet(), now, node, command, face.watching, face.changes(now, command)));
+                    exchanges.incrementAndGet(), now, node, command, view.watching, view.changes(now, command)));
         }
         try {
             options.listener().sendingAll(all);
@@ -304,15 +304,15 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             return CompletableFuture.failedFuture(notRecorded);
         }
         count.sending(commands);
-        return way.send().thenApply(answers -> {
+        return send.get().thenApply(answers -> {
             count.answered(node, commands, answers.size());
             List<NodeReply> replies = SecretParameters.masked(answers, commands);
-            List<NodeReply> told = new ArrayList<>(replies);
-            told.replaceAll(face::kept);
-            while (told.size() < all.size()) {
-                told.add(NOT_SENT);
+            List<NodeReply> logged = new ArrayList<>(replies);
+            logged.replaceAll(view::kept);
+            while (logged.size() < all.size()) {
+                logged.add(NOT_SENT);
             }
-            options.listener().answeredAll(all, told);
+            options.listener().answeredAll(all, logged);
             return replies;
         });
     }
@@ -321,17 +321,17 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     public void close() {
         closed = true;
         direct.close();
-        looking.close();
+        polling.close();
         options.tunnel().close();
     }
 
-    /** The same servers, for a purpose of its own. */
-    private class Face implements ClusterGateway {
+    /** The same servers with the allow-list and the transport of one purpose. */
+    private class View implements ClusterGateway {
         private final BiPredicate<ConnectionMode, NodeCommand> policy;
         private final boolean watching;
         private final Transport transport;
 
-        Face(BiPredicate<ConnectionMode, NodeCommand> policy, boolean watching, Transport transport) {
+        View(BiPredicate<ConnectionMode, NodeCommand> policy, boolean watching, Transport transport) {
             this.policy = policy;
             this.watching = watching;
             this.transport = transport;
@@ -407,14 +407,15 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             return watching ? node : routes.reachable(node);
         }
 
-        private CompletionStage<List<NodeReply>> permitted(NodeAddress there, List<NodeCommand> commands, Way way) {
+        private CompletionStage<List<NodeReply>> permitted(
+                NodeAddress there, List<NodeCommand> commands, Supplier<CompletionStage<List<NodeReply>>> send) {
             ConnectionMode now = mode;
             for (NodeCommand command : commands) {
                 if (!policy.test(now, command)) {
                     return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
                 }
             }
-            return exchange(there, commands, now, this, way);
+            return exchange(there, commands, now, this, send);
         }
 
         boolean changes(ConnectionMode now, NodeCommand command) {
@@ -433,11 +434,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
     }
 
-    private final class TypedFace extends Face {
+    private final class TypedView extends View {
         private final Function<NodeCommand, Set<String>> traits;
         private final Transport own;
 
-        TypedFace(Function<NodeCommand, Set<String>> traits, Transport own) {
+        TypedView(Function<NodeCommand, Set<String>> traits, Transport own) {
             super(
                     (now, command) ->
                             Verdict.of(now, command, traits.apply(command)).isPermitted(),

@@ -6,7 +6,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** What carries permitted commands to nodes. */
+/** The connections over which a gateway sends permitted commands. */
 interface Transport extends AutoCloseable {
     /**
      * Sends commands together. Never blocks.

@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** The ways to the servers of a session, for operations. */
+/** The gateways of a session, as operations need them. */
 public interface WorkGateway extends DataSource {
     ConnectionMode mode();
 

@@ -142,8 +142,7 @@ class AuditLogTest {
         assertThat(session.gateway()
                         .send(server.address(), NodeCommand.of(name, arguments))
                         .toCompletableFuture()
-                        .join()
-                        .answered())
-                .isTrue();
+                        .join())
+                .isNotInstanceOf(NodeReply.Unreachable.class);
     }
 }

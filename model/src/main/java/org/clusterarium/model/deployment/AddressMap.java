@@ -97,7 +97,7 @@ public record AddressMap(List<Entry> entries) {
     }
 
     /**
-     * How one node of a deployment is reached.
+     * The announced and the reachable address of a node.
      *
      * @param announced what it says, or what others say of it
      * @param reachable where it was found by its id; empty if it was found nowhere

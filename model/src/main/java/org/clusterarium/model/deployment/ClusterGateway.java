@@ -45,6 +45,44 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
+     * The same in a database other than the first. Connections are shared, so SELECT, the commands and SELECT 0 leave in one piece.
+     *
+     * @return the replies to the commands; if the database cannot be chosen, each of them is the reason
+     */
+    default CompletionStage<List<NodeReply>> sendAll(NodeAddress node, int database, List<NodeCommand> commands) {
+        if (commands.isEmpty()) {
+            return CompletableFuture.completedStage(List.of());
+        } else if (database == 0) {
+            return sendAll(node, commands);
+        }
+        List<NodeCommand> all = flat(
+                List.of(List.of(NodeCommand.of("SELECT", database)), commands, List.of(NodeCommand.of("SELECT", 0))));
+        return sendAll(node, all)
+                .thenApply(replies -> replies.get(0) instanceof NodeReply.Text
+                        ? replies.subList(1, replies.size() - 1)
+                        : commands.stream()
+                                .map(command -> unchosen(command, replies.get(0)))
+                                .toList());
+    }
+
+    /**
+     * The reply to a command that was not carried out because its database could not be chosen. Servers of one cluster may have different numbers of
+     * databases, and none has keys in one that it does not have.
+     */
+    static NodeReply unchosen(NodeCommand command, NodeReply refusal) {
+        boolean isMissing = refusal instanceof NodeReply.Failure said
+                && (said.message().contains("DB index is out of range")
+                        || said.message().contains("SELECT is not allowed in cluster mode"));
+        return !isMissing
+                ? refusal
+                : switch (command.words()) {
+                    case "CLUSTER GETKEYSINSLOT" -> new NodeReply.Sequence(List.of());
+                    case "CLUSTER COUNTKEYSINSLOT" -> new NodeReply.Whole(0);
+                    default -> refusal;
+                };
+    }
+
+    /**
      * Asks over a connection of its own, for a question that the server may hold back together with all that comes after it. As with {@link #send}
      * otherwise.
      *

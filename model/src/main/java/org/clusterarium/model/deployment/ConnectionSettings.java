@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * How a deployment is reached: all that may be saved, and therefore no secret.
+ * The settings of a connection to a deployment. They may be saved, so they hold no secret.
  *
  * @param name chosen by the user, unique among the saved ones
  * @param seeds asked first; at least one must live

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Concludes from two snapshots of servers of others what happened between them: which servers stopped answering, are suspected or failed, and which replicas took over.
+ * Concludes from two snapshots of remote servers what happened between them: which servers stopped answering, are suspected or failed, and which replicas took over.
  * Labs tell such things themselves, and more exactly.
  */
 public final class ChangeDetector {

@@ -26,8 +26,8 @@ public final class MemberViews {
     private MemberViews() {}
 
     /**
-     * What each node says of its deployment, in a cluster the most knowledgeable one first. Who neither knows one of the
-     * others nor is known to one has been removed from a cluster, or belongs to another one, and is left out.
+     * What each node says of its deployment, in a cluster the most knowledgeable one first. A node that neither lists the
+     * others nor is listed by them is left out: it was removed, or belongs to another cluster.
      */
     public static List<NodeView> of(List<NodeObservation> answers) {
         List<NodeView> views = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Product and number of a server's version. What a server can do is better asked than concluded from this. */
 public record ReportedVersion(Product product, int major, int minor, int patch) {
-    /** Who wrote the server. */
+    /** The product that a server reports. */
     public enum Product {
         REDIS,
         VALKEY,

@@ -60,7 +60,7 @@ public final class ShardNumbering {
         return numbers.equals(next) && slots.equals(nextSlots) ? this : new ShardNumbering(next, nextSlots);
     }
 
-    /** Who keeps which number: of several owners that had the same one, the one with most of the slots that went by it. */
+    /** If several masters had the same number, the one with most of its slots keeps it. */
     private Map<Integer, ClusterNode> heirs(List<ClusterNode> owners) {
         Map<Integer, ClusterNode> heirs = new TreeMap<>();
         for (ClusterNode owner : owners) {

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.step.RequiredRights.Need;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -97,7 +96,7 @@ final class NodeRights {
         rights.forEach(asked::add);
         List<NodeCommand> questions =
                 asked.stream().map(right -> AclRights.question(user, right)).toList();
-        return DatabaseCommands.send(gateway, node, database, questions).thenCompose(replies -> {
+        return gateway.sendAll(node, database, questions).thenCompose(replies -> {
             List<String> unanswered = new ArrayList<>();
             for (int i = 0; i < asked.size(); i++) {
                 if (!isNoted(asked.get(i), replies.get(i), database)) {
@@ -110,7 +109,7 @@ final class NodeRights {
 
     private CompletionStage<?> askByScript(int database, List<String> rights) {
         List<NodeCommand> scripts = rights.stream().map(AclRights::script).toList();
-        return DatabaseCommands.send(gateway, node, database, scripts).thenAccept(replies -> {
+        return gateway.sendAll(node, database, scripts).thenAccept(replies -> {
             for (int i = 0; i < rights.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Whole may) {
                     hasSelectors = true;

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -80,8 +79,7 @@ final class KeyClashes {
         List<byte[]> some = keys.subList(from, Math.min(keys.size(), from + COMPARED_TOGETHER));
         // in this order, for DUMP counts as a use
         List<String> questions = List.of("OBJECT IDLETIME", "DUMP");
-        CompletionStage<List<NodeReply>> atSource = DatabaseCommands.send(
-                gateway,
+        CompletionStage<List<NodeReply>> atSource = gateway.sendAll(
                 step.source(),
                 step.database(),
                 some.stream()
@@ -137,7 +135,7 @@ final class KeyClashes {
             List<NodeCommand> commands = places.stream()
                     .flatMap(place -> questions.stream().map(question -> NodeCommand.ofKey(question, keys.get(place))))
                     .toList();
-            asked.add(DatabaseCommands.send(gateway, owner, step.into(), commands)
+            asked.add(gateway.sendAll(owner, step.into(), commands)
                     .thenAccept(replies -> {
                         for (int i = 0; i < places.size(); i++) {
                             int first = i * questions.size();

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.Throttle;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
@@ -184,7 +183,7 @@ final class MigrateQueue {
     private static NodeReply reply(Request request, List<NodeReply> replies) {
         for (NodeReply earlier : replies.subList(0, request.decisive())) {
             if (!(earlier instanceof NodeReply.Text)) {
-                return DatabaseCommands.unchosen(request.commands().get(request.decisive()), earlier);
+                return ClusterGateway.unchosen(request.commands().get(request.decisive()), earlier);
             }
         }
         return replies.get(request.decisive());

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerQuery;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -171,7 +170,8 @@ abstract class NodeStep implements Step {
 
     /** Asks a node in one of its databases, all in one piece: fewer questions than the gateway holds. */
     final void askIn(int database, NodeAddress node, List<NodeCommand> commands, Consumer<List<NodeReply>> then) {
-        DatabaseCommands.send(context.gateway(), node, database, commands)
+        context.gateway()
+                .sendAll(node, database, commands)
                 .exceptionally(refused -> Collections.nCopies(commands.size(), notSent(refused)))
                 .thenAccept(replies -> context.inbox().execute(guarded(() -> then.accept(replies))));
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -57,7 +56,7 @@ final class SameCopies {
             return CompletableFuture.completedStage(true);
         }
         SlotPlace place = places.next();
-        return DatabaseCommands.send(gateway, source, place.database(), List.of(place.list(MOST_KEYS + 1)))
+        return gateway.sendAll(source, place.database(), List.of(place.list(MOST_KEYS + 1)))
                 .thenCompose(replies -> replies.get(0) instanceof NodeReply.Sequence keys
                                 && keys.items().size() <= MOST_KEYS
                         ? same(place.database(), keys.texts(), 0)
@@ -89,7 +88,7 @@ final class SameCopies {
     private CompletionStage<Boolean> compare(int database, List<byte[]> keys) {
         List<NodeCommand> dumps =
                 keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
-        return DatabaseCommands.send(gateway, source, database, dumps)
+        return gateway.sendAll(source, database, dumps)
                 .thenCombine(askTarget(database, "DUMP", keys), (ours, theirs) -> {
                     boolean same = true;
                     for (int i = 0; i < keys.size(); i++) {
@@ -106,6 +105,6 @@ final class SameCopies {
             commands.add(NodeStep.ASKING);
             commands.add(NodeCommand.ofKey(name, key));
         }
-        return DatabaseCommands.send(gateway, target, database, commands);
+        return gateway.sendAll(target, database, commands);
     }
 }

@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -44,8 +43,7 @@ final class KeyScan {
             all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Whole keys ? keys.value() : 0;
         }
         CompletableFuture.allOf(masters.stream()
-                        .map(master -> CompletableFuture.runAsync(
-                                () -> walk(master), task -> Thread.ofVirtual().start(task)))
+                        .map(master -> CompletableFuture.runAsync(() -> walk(master), Thread::startVirtualThread))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
@@ -71,7 +69,7 @@ final class KeyScan {
     }
 
     private List<NodeReply> ask(NodeAddress master, List<NodeCommand> questions) {
-        return DatabaseCommands.send(gateway, master, search.database(), questions)
+        return gateway.sendAll(master, search.database(), questions)
                 .toCompletableFuture()
                 .join();
     }

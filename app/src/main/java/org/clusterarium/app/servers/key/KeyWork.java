@@ -10,7 +10,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -26,6 +25,7 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -54,7 +54,7 @@ public final class KeyWork implements KeyService {
     private record Answer(NodeAddress node, List<NodeReply> replies) {}
 
     private static <T> CompletionStage<T> inBackground(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, task -> Thread.ofVirtual().start(task));
+        return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
     }
 
     @Override
@@ -224,11 +224,11 @@ public final class KeyWork implements KeyService {
 
     private List<NodeReply> send(NodeAddress node, KeyId key, List<NodeCommand> commands) {
         try {
-            return DatabaseCommands.send(gateway, node, key.database(), commands)
+            return gateway.sendAll(node, key.database(), commands)
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof CommandRefusedException) {
+            if (Failures.cause(e) instanceof CommandRefusedException) {
                 throw new KeyRefusedException(KeyProblem.READ_ONLY);
             }
             throw e;

@@ -145,7 +145,7 @@ public final class LabSession implements AutoCloseable {
     }
 
     /**
-     * The same for who wants to work on it too.
+     * The same with operations.
      *
      * @param worker makes the work, which the session ends
      */
@@ -207,7 +207,7 @@ public final class LabSession implements AutoCloseable {
         return new Surroundings(lab.hosts(), processes, probe.report());
     }
 
-    /** The port of the lab; who changes it sees it at once. */
+    /** The port of the lab. Each fault causes a poll at once. */
     private final class Faults implements Lab {
         @Override
         public CompletionStage<Void> inject(Fault fault) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.servers.survey.SlotMoveCommands;
+import org.clusterarium.app.servers.survey.MasterProbes;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -67,10 +67,10 @@ final class PermissionCheck {
 
     /** What is missing; empty if the server does not tell, which older ones cannot and others may deny. */
     CompletionStage<Optional<List<Permission>>> missing() {
-        return gateway.sendAll(node, List.of(NodeCommand.of("ACL", "WHOAMI"), SlotMoveCommands.QUESTION))
+        return gateway.sendAll(node, List.of(NodeCommand.of("ACL", "WHOAMI"), MasterProbes.SLOT_MOVE_QUESTION))
                 .thenCompose(replies -> replies.get(0)
                         .text()
-                        .map(user -> missing(user, SlotMoveCommands.known(replies.get(1))))
+                        .map(user -> missing(user, MasterProbes.slotMoveCommands(replies.get(1))))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 

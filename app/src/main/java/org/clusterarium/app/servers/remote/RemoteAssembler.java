@@ -14,7 +14,7 @@ import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Looks at the answers of servers of others: what they form together, and where each is reached that announces another address. */
+/** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler();
     private AddressMap saved;

@@ -73,8 +73,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     private final ConnectionSettings settings;
     private final ServerGateway gateway;
-    private final GatewayListeners ears;
-    private final RemoteAssembler lens;
+    private final GatewayListeners listeners;
+    private final RemoteAssembler assembler;
     private final ClusterSession cluster;
     private final SentinelWatch watch;
     private final AtomicBoolean watches = new AtomicBoolean();
@@ -88,11 +88,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private volatile PastEvents past = PastEvents.NONE;
     private volatile Optional<History> history = Optional.empty();
 
-    /** With which is logged in; Sentinels without one of their own are tried with that of the servers, and without. */
+    /** Sentinels without a login of their own are tried with that of the servers, and without one. */
     record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
 
     /**
-     * Who hears of the gateway's commands.
+     * The listeners of the gateway.
      *
      * @param beforeOperating called before the connection may change anything; throws IllegalStateException if changes could not be recorded
      */
@@ -106,13 +106,13 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             ConnectionSettings settings,
             ServerGateway gateway,
             Logins logins,
-            GatewayListeners ears,
+            GatewayListeners listeners,
             Optional<SessionWork.Maker> worker) {
         this.settings = settings;
         this.gateway = gateway;
-        this.ears = ears;
+        this.listeners = listeners;
         Set<NodeAddress> seeds = settings.known();
-        this.lens = new RemoteAssembler(seeds, settings.addressMap(), gateway::routes);
+        this.assembler = new RemoteAssembler(seeds, settings.addressMap(), gateway::routes);
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(
@@ -129,9 +129,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 new PollPlan(
                         () -> servers(seeds),
                         PollRhythm.REMOTE,
-                        (id, announced) -> lens.known().reachable(id, announced),
+                        (id, announced) -> assembler.known().reachable(id, announced),
                         reachable -> settings.addressMap().announced(reachable),
-                        answers -> witness.note(NodeObservation.inGroups(lens.look(answers), watch.latest()))),
+                        answers -> witness.note(NodeObservation.inGroups(assembler.look(answers), watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
         cluster.watchedBy(watch::latest);
@@ -163,7 +163,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         ? List.of()
                         : now.topology().nodes().stream()
                                 .filter(this::isReachable)
-                                .map(node -> lens.known().reachable(node.id(), node.address()))
+                                .map(node -> assembler.known().reachable(node.id(), node.address()))
                                 .toList());
     }
 
@@ -249,7 +249,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     @Override
     public CommandLog commandLog() {
-        return ears.log();
+        return listeners.log();
     }
 
     @Override
@@ -316,21 +316,22 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     public ConnectionSettings settingsToRemember() {
         List<NodeAddress> reached = cluster.latest().topology().nodes().stream()
                 .filter(this::isReachable)
-                .map(node -> lens.known().reachable(node.id(), node.address()).withoutBus())
+                .map(node ->
+                        assembler.known().reachable(node.id(), node.address()).withoutBus())
                 .toList();
         return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached);
     }
 
     @Override
     public List<Trouble> troubles() {
-        return ears.troubles().now();
+        return listeners.troubles().now();
     }
 
     @Override
     public List<Permission> missing() {
         List<Permission> known = missing.orElse(List.of());
         List<String> told = known.stream().map(Permission::command).toList();
-        Stream<Permission> noticed = ears.troubles().denied().stream()
+        Stream<Permission> noticed = listeners.troubles().denied().stream()
                 .filter(command -> !told.contains(command) && !command.startsWith("acl"))
                 .map(command -> new Permission(command, Permission.Purpose.WATCH));
         List<Permission> all = new ArrayList<>(known);
@@ -346,7 +347,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     @Override
     public AddressMap routes() {
-        return lens.known();
+        return assembler.known();
     }
 
     @Override
@@ -358,7 +359,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             if (settings.label() == ConnectionLabel.PROD && !confirmation.equals(settings.name())) {
                 throw new IllegalArgumentException("Changing production needs its name typed: " + settings.name());
             }
-            ears.beforeOperating().run();
+            listeners.beforeOperating().run();
         } else if (work.isPresent() && work.get().isRunning()) {
             throw new RefusedException(PlanObstacle.OPERATION_RUNS);
         }
@@ -388,7 +389,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             Set<NodeAddress> nodes = new LinkedHashSet<>();
             for (ClusterNode node : cluster.latest().topology().nodes()) {
                 NodeAddress reachable =
-                        lens.known().reachable(node.id(), node.address()).withoutBus();
+                        assembler.known().reachable(node.id(), node.address()).withoutBus();
                 if (isReachable(node)) {
                     nodes.add(reachable);
                 }
@@ -399,12 +400,12 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
         @Override
         public AddressMap routes() {
-            return lens.known();
+            return assembler.known();
         }
 
         @Override
         public void reachedAt(AddressMap.Entry way) {
-            lens.learn(way);
+            assembler.learn(way);
         }
 
         @Override
@@ -440,11 +441,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             // now it is known whether the seeds are servers
             watch.start();
         }
-        Optional<ClusterNode> somebody =
+        Optional<ClusterNode> member =
                 snapshot.topology().nodes().stream().filter(this::isReachable).findFirst();
-        if (somebody.isPresent() && askedPermissions.compareAndSet(false, true)) {
+        if (member.isPresent() && askedPermissions.compareAndSet(false, true)) {
             NodeAddress address =
-                    lens.known().reachable(somebody.get().id(), somebody.get().address());
+                    assembler.known().reachable(member.get().id(), member.get().address());
             new PermissionCheck(gateway.watcher(), address).missing().whenComplete((found, failure) -> {
                 if (found != null) {
                     missing = found;

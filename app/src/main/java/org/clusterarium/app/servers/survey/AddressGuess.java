@@ -4,9 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.observe.NodeLocations;
@@ -23,7 +24,7 @@ import org.clusterarium.model.topology.NodeId;
  * server there may belong to others: it gets the password only as one that a single server lists.
  */
 public final class AddressGuess {
-    private static final int MOST_KNOCKS = 64;
+    private static final int MOST_TRIES = 64;
     private static final int LARGEST_PORT = 65_535;
 
     private final ClusterGateway gateway;
@@ -46,16 +47,14 @@ public final class AddressGuess {
         if (sought.isEmpty() || found.isEmpty()) {
             return Map.of();
         }
-        Set<NodeAddress> tried = new LinkedHashSet<>(found.values());
-        Map<NodeAddress, CompletableFuture<Optional<NodeId>>> knocks = new LinkedHashMap<>();
-        for (NodeAddress candidate : candidates(members, found, sought)) {
-            if (knocks.size() < MOST_KNOCKS && tried.add(candidate)) {
-                gateway.guessed(List.of(candidate), true);
-                knocks.put(candidate, idAt(candidate, sought));
-            }
-        }
+        List<NodeAddress> tried = candidates(members, found, sought).stream()
+                .filter(candidate -> !found.containsValue(candidate))
+                .limit(MOST_TRIES)
+                .toList();
+        gateway.guessed(tried, true);
         Map<NodeId, NodeAddress> guessed = new LinkedHashMap<>();
-        knocks.forEach((address, id) -> id.join().ifPresent(known -> guessed.put(known, address)));
+        NodeQueries.each(tried, address -> idAt(address, sought))
+                .forEach((address, id) -> id.ifPresent(known -> guessed.put(known, address)));
         return guessed;
     }
 
@@ -73,9 +72,8 @@ public final class AddressGuess {
         seeds.forEach(seed -> hosts.add(seed.host()));
         for (String host : hosts) {
             for (NodeId id : sought) {
-                int announced = java.util.Objects.requireNonNull(members.get(id))
-                        .address()
-                        .port();
+                int announced =
+                        Objects.requireNonNull(members.get(id)).address().port();
                 distances.forEach(distance -> add(candidates, host, announced + distance));
             }
         }
@@ -95,7 +93,7 @@ public final class AddressGuess {
     }
 
     /** Which of the sought nodes is there. Its list shows that it belongs to the others. */
-    private CompletableFuture<Optional<NodeId>> idAt(NodeAddress address, Set<NodeId> sought) {
+    private CompletionStage<Optional<NodeId>> idAt(NodeAddress address, Set<NodeId> sought) {
         return gateway.send(address, NodeCommand.of("CLUSTER", "NODES"))
                 .thenApply(reply -> {
                     ClusterTopology view =
@@ -107,7 +105,6 @@ public final class AddressGuess {
                     id.ifPresent(known -> gateway.heard(address, view, Set.of()));
                     return id;
                 })
-                .exceptionally(nonsense -> Optional.empty())
-                .toCompletableFuture();
+                .exceptionally(nonsense -> Optional.empty());
     }
 }

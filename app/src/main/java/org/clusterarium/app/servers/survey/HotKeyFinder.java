@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -132,7 +130,7 @@ final class HotKeyFinder {
         return onEach(NodeCommand.of("SCAN"), node -> {
             FrequencyScan scan = new FrequencyScan(gateway.watcher(), node);
             NodeReply reply = scan.run(search.isStopped());
-            return new Part(node, reply, scan.keys());
+            return new Part(reply, scan.keys());
         });
     }
 
@@ -150,7 +148,6 @@ final class HotKeyFinder {
                     search.most(),
                     (bytes, length) -> !search.isStopped().getAsBoolean() && sample.take(bytes, length));
             return new Part(
-                    node,
                     reply,
                     HotKey.of(
                             node,
@@ -161,20 +158,18 @@ final class HotKeyFinder {
     }
 
     /** @param reply that tells whether the node did what was asked */
-    private record Part(NodeAddress node, NodeReply reply, List<HotKey> keys) {}
+    private record Part(NodeReply reply, List<HotKey> keys) {}
 
     private List<HotKey> onEach(NodeCommand question, Function<NodeAddress, Part> work) {
         Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
         List<HotKey> keys = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            nodes.stream()
-                    .map(node -> CompletableFuture.supplyAsync(() -> work.apply(node), threads))
-                    .toList()
-                    .forEach(part -> {
-                        replies.put(part.join().node(), List.of(part.join().reply()));
-                        keys.addAll(part.join().keys());
-                    });
-        }
+        NodeQueries.each(
+                        nodes,
+                        node -> CompletableFuture.supplyAsync(() -> work.apply(node), Thread::startVirtualThread))
+                .forEach((node, part) -> {
+                    replies.put(node, List.of(part.reply()));
+                    keys.addAll(part.keys());
+                });
         questions.useful(List.of(question), replies);
         return keys;
     }

@@ -56,7 +56,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
-/** A close look at a deployment: what {@link Survey} sees, the nodes' configuration, and what slots hold. Blocks; nodes are asked beside each other. */
+/** Adds to a {@link Survey} what checks and plans need: the configuration of the nodes, and what their slots hold. Blocks, and asks all nodes in parallel. */
 public final class Inspector {
     private final ClusterGateway watcher;
     private final AddressMap routes;

@@ -1,9 +1,9 @@
 package org.clusterarium.app.servers.survey;
 
 import java.util.Collection;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -24,39 +24,24 @@ public final class KeyFormats {
      * @throws RefusedException naming the first target that cannot read keys of the source
      */
     public static void require(ClusterGateway gateway, NodeAddress source, Collection<NodeAddress> targets) {
-        CompletableFuture<Optional<ReportedVersion>> ofSource = version(gateway, source);
-        List<CompletableFuture<Optional<RefusedException>>> refusals = targets.stream()
-                .map(target -> version(gateway, target)
-                        .thenCombine(ofSource, (mine, theirs) -> refusal(source, theirs, target, mine)))
-                .toList();
-        for (CompletableFuture<Optional<RefusedException>> refusal : refusals) {
-            Optional<RefusedException> refused = refusal.join();
-            if (refused.isPresent()) {
-                throw refused.get();
-            }
-        }
-    }
-
-    private static CompletableFuture<Optional<ReportedVersion>> version(ClusterGateway gateway, NodeAddress node) {
-        return gateway.send(node, NodeCommand.of("INFO", "server"))
-                .exceptionally(silent -> new NodeReply.Nothing())
-                .thenApply(reply -> reply.text().flatMap(text -> ReportedVersion.of(InfoReply.parse(text))))
-                .toCompletableFuture();
-    }
-
-    private static Optional<RefusedException> refusal(
-            NodeAddress source, Optional<ReportedVersion> written, NodeAddress target, Optional<ReportedVersion> read) {
-        Optional<RdbVersions> ofSource = written.flatMap(RdbVersions::of);
-        Optional<RdbVersions> ofTarget = read.flatMap(RdbVersions::of);
-        boolean isReadable =
-                ofSource.isEmpty() || ofTarget.isEmpty() || ofTarget.get().takesKeysOf(ofSource.get());
-        return isReadable
-                ? Optional.empty()
-                : Optional.of(new RefusedException(
+        Map<NodeAddress, Optional<ReportedVersion>> versions = NodeQueries.each(
+                Stream.concat(Stream.of(source), targets.stream()).toList(),
+                node -> gateway.send(node, NodeCommand.of("INFO", "server"))
+                        .exceptionally(silent -> new NodeReply.Nothing())
+                        .thenApply(reply -> ReportedVersion.of(InfoReply.of(reply))));
+        Optional<ReportedVersion> writer = versions.getOrDefault(source, Optional.empty());
+        for (NodeAddress target : targets) {
+            Optional<ReportedVersion> reader = versions.getOrDefault(target, Optional.empty());
+            if (!writer.flatMap(RdbVersions::of)
+                    .flatMap(written -> reader.flatMap(RdbVersions::of).map(read -> read.takesKeysOf(written)))
+                    .orElse(true)) {
+                throw new RefusedException(
                         PlanObstacle.KEYS_TOO_NEW,
                         source.hostAndPort(),
-                        written.orElseThrow().toString(),
+                        writer.orElseThrow().toString(),
                         target.hostAndPort(),
-                        read.orElseThrow().toString()));
+                        reader.orElseThrow().toString());
+            }
+        }
     }
 }

@@ -2,9 +2,12 @@ package org.clusterarium.app.servers.survey;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.NodeFacts.RepeatedImport;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -20,8 +23,18 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Finds states of a master that INFO does not show, each by a few questions. All methods block. */
+/** Finds out what INFO does not show of a master, each by a few questions. Methods that ask the server block. */
 public final class MasterProbes {
+    private static final List<String> SLOT_MOVES = List.of("MIGRATION", "MIGRATESLOTS");
+
+    /** What to ask a server for {@link #slotMoveCommands}. */
+    public static final NodeCommand SLOT_MOVE_QUESTION = NodeCommand.of(
+            "COMMAND",
+            Stream.concat(
+                            Stream.of("INFO"),
+                            SLOT_MOVES.stream().map(name -> "cluster|" + name.toLowerCase(Locale.ROOT)))
+                    .toArray(String[]::new));
+
     private static final NodeCommand SETSLOT_DOCS = NodeCommand.of("COMMAND", "DOCS", "cluster|setslot");
 
     /** A target that is about to succeed has failed less often. */
@@ -144,5 +157,18 @@ public final class MasterProbes {
         return reply instanceof NodeReply.Sequence several
                 ? several.items().stream().anyMatch(MasterProbes::namesTimeout)
                 : reply.text().filter("TIMEOUT"::equals).isPresent();
+    }
+
+    /** The sub-commands of CLUSTER by which a server moves slots itself: MIGRATION (Redis 8.4 and later), MIGRATESLOTS (Valkey 9 and later). */
+    public static Set<String> slotMoveCommands(NodeReply reply) {
+        Set<String> known = new TreeSet<>();
+        if (reply instanceof NodeReply.Sequence entries && entries.items().size() == SLOT_MOVES.size()) {
+            for (int i = 0; i < SLOT_MOVES.size(); i++) {
+                if (entries.items().get(i) instanceof NodeReply.Sequence) {
+                    known.add(SLOT_MOVES.get(i));
+                }
+            }
+        }
+        return known;
     }
 }

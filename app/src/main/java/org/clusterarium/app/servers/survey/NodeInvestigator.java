@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
@@ -15,7 +14,6 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.WorkGateway;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.investigate.ClientConnection;
@@ -35,7 +33,7 @@ import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks over a gateway. */
+/** Asks the nodes for slow commands, clients, latency, configuration and hot keys. Blocks. */
 public final class NodeInvestigator implements Investigator {
     /** Servers need up to 5 µs to describe a client. */
     public static final int MOST_CLIENTS = 1_500;
@@ -56,12 +54,7 @@ public final class NodeInvestigator implements Investigator {
      *
      * @param secrets tell who the user is
      */
-    public record Ways(WorkGateway gateway, SecretSupplier secrets) {
-        /** Its addresses are reachable ones. */
-        ClusterGateway watcher() {
-            return gateway.watcher();
-        }
-    }
+    public record Ways(WorkGateway gateway, SecretSupplier secrets) {}
 
     /** @param nodes by their reachable addresses */
     public NodeInvestigator(Ways ways, Collection<NodeAddress> nodes) {
@@ -98,7 +91,7 @@ public final class NodeInvestigator implements Investigator {
         }
         NodeAddress server = log.entries().getFirst().node();
         NodeCommand question = KeyPlaces.question(commands);
-        NodeReply reply = ways.watcher().ask(server, question);
+        NodeReply reply = ways.gateway().watcher().ask(server, question);
         if (!reply.isOk()) {
             refused(server, question, reply);
         }
@@ -223,12 +216,7 @@ public final class NodeInvestigator implements Investigator {
     }
 
     Map<NodeAddress, List<NodeReply>> replies(Collection<NodeAddress> asked, List<NodeCommand> questions) {
-        Map<NodeAddress, CompletableFuture<List<NodeReply>>> underWay = new LinkedHashMap<>();
-        asked.forEach(node ->
-                underWay.put(node, ways.watcher().sendAll(node, questions).toCompletableFuture()));
-        Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
-        underWay.forEach((node, answer) -> replies.put(node, answer.join()));
-        return replies;
+        return NodeQueries.each(asked, node -> ways.gateway().watcher().sendAll(node, questions));
     }
 
     private void refused(NodeAddress node, NodeCommand question, NodeReply reply) {

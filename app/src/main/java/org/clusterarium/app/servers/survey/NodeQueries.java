@@ -1,8 +1,11 @@
 package org.clusterarium.app.servers.survey;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +15,6 @@ import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.clusterarium.app.servers.DatabaseCommands;
 import org.clusterarium.app.servers.ExchangeListener;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -29,13 +31,13 @@ public final class NodeQueries implements ClusterGateway {
     private static final int AT_ONCE = 128;
 
     private final ClusterGateway gateway;
-    private final ExchangeListener ears;
+    private final ExchangeListener listener;
     private final RequestPace pace;
     private final IntConsumer asking;
 
     /** @param gateway is not closed by this */
-    NodeQueries(ClusterGateway gateway, ExchangeListener ears) {
-        this(gateway, ears, RequestPace.FREE, questions -> {});
+    NodeQueries(ClusterGateway gateway, ExchangeListener listener) {
+        this(gateway, listener, RequestPace.FREE, questions -> {});
     }
 
     /**
@@ -43,11 +45,22 @@ public final class NodeQueries implements ClusterGateway {
      *
      * @param asking hears how many questions leave next, and may end the work by an exception
      */
-    NodeQueries(ClusterGateway gateway, ExchangeListener ears, RequestPace pace, IntConsumer asking) {
+    NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer asking) {
         this.gateway = gateway;
-        this.ears = ears;
+        this.listener = listener;
         this.pace = pace;
         this.asking = asking;
+    }
+
+    /** Begins the work for all nodes, then waits for each. The results are in the order of the nodes. */
+    public static <T> Map<NodeAddress, T> each(
+            Collection<NodeAddress> nodes, Function<NodeAddress, CompletionStage<T>> work) {
+        Map<NodeAddress, CompletionStage<T>> underWay = new LinkedHashMap<>();
+        nodes.forEach(node -> underWay.computeIfAbsent(node, work));
+        Map<NodeAddress, T> results = new LinkedHashMap<>();
+        underWay.forEach(
+                (node, result) -> results.put(node, result.toCompletableFuture().join()));
+        return results;
     }
 
     /** Blocks. The replies in order; fewer than questions if the node falls silent meanwhile, or this user may not ask. */
@@ -62,9 +75,7 @@ public final class NodeQueries implements ClusterGateway {
 
     /** The same in a database other than the first; each group leaves in one piece. */
     List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
-        return inGroups(
-                questions,
-                group -> DatabaseCommands.send(this, node, database, group).toCompletableFuture().join().stream());
+        return inGroups(questions, group -> sendAll(node, database, group).toCompletableFuture().join().stream());
     }
 
     /** @param answers to a group; none is asked for after one that did not come */
@@ -101,7 +112,7 @@ public final class NodeQueries implements ClusterGateway {
     public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
         ExchangeListener.Exchange exchange = ExchangeListener.Exchange.look(0, gateway.mode(), node, command);
         return gateway.send(node, command).thenApply(reply -> {
-            ears.answeredAll(List.of(exchange), List.of(reply));
+            listener.answeredAll(List.of(exchange), List.of(reply));
             return reply;
         });
     }
@@ -109,7 +120,7 @@ public final class NodeQueries implements ClusterGateway {
     @Override
     public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
         return gateway.sendAll(node, commands).thenApply(replies -> {
-            ears.answeredAll(
+            listener.answeredAll(
                     commands.stream()
                             .map(command -> ExchangeListener.Exchange.look(0, gateway.mode(), node, command))
                             .toList(),

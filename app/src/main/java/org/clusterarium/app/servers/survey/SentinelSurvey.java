@@ -28,7 +28,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
-/** One look at all Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
+/** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
     private static final int MOST_SENTINELS = 100;
 
@@ -77,15 +77,14 @@ public final class SentinelSurvey {
         first.forEach(address -> next.putIfAbsent(address.hostAndPort(), address));
         Map<String, Optional<NodeId>> told = new LinkedHashMap<>();
         while (!next.isEmpty() && reports.size() < MOST_SENTINELS) {
-            Map<NodeAddress, CompletableFuture<Optional<SentinelReport>>> underWay = new LinkedHashMap<>();
-            next.values().stream()
+            List<NodeAddress> asked = next.values().stream()
                     .limit(MOST_SENTINELS - reports.size())
-                    .forEach(address -> underWay.put(address, read(address).toCompletableFuture()));
+                    .toList();
             next.clear();
-            underWay.forEach((address, answer) -> {
-                Optional<SentinelReport> report = answer.join()
-                        .or(() -> Optional.ofNullable(earlier.get(address.hostAndPort()))
-                                .map(SentinelReport::fallenSilent))
+            NodeQueries.each(asked, this::read).forEach((address, answer) -> {
+                Optional<SentinelReport> report = answer.or(
+                                () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
+                                        .map(SentinelReport::fallenSilent))
                         .or(() -> Optional.ofNullable(told.get(address.hostAndPort()))
                                 .map(id -> SentinelReport.silent(address, id)));
                 report.ifPresent(one -> reports.put(address.hostAndPort(), one));

@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,12 +41,7 @@ public final class SentinelTrials {
 
     /** Asks all servers beside each other. Blocks. */
     public static Map<NodeAddress, OrderTrial> ask(ClusterGateway gateway, List<NodeAddress> servers) {
-        Map<NodeAddress, CompletableFuture<OrderTrial>> underWay = new LinkedHashMap<>();
-        servers.forEach(
-                server -> underWay.put(server, ask(gateway, server, FAILOVER).toCompletableFuture()));
-        Map<NodeAddress, OrderTrial> trials = new LinkedHashMap<>();
-        underWay.forEach((server, trial) -> trials.put(server, trial.join()));
-        return trials;
+        return NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER));
     }
 
     /**

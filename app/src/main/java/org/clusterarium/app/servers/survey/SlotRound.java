@@ -23,7 +23,7 @@ import org.clusterarium.model.watch.GrowthRate;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.model.watch.SlotReadings.Gap;
 
-/** One walk over the slots of all masters: a few slots of one, then a few of the next. Who falls silent is left out until the next walk. */
+/** One walk over the slots of all masters: a few slots of one, then a few of the next. A master that does not answer is left out until the next walk. */
 final class SlotRound {
     /** Slots that are asked for together. */
     static final int STRETCH = 64;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AddressMap;
@@ -31,7 +30,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One look at a deployment: asks the seeds, then the nodes that they name, until no new one is named. Blocks. */
+/** Discovers the nodes of a deployment: asks the seeds, then the nodes that they name, until no new one is named. Blocks. */
 public final class Survey {
     private static final int LARGEST_DEPLOYMENT = 1_000;
 
@@ -52,18 +51,11 @@ public final class Survey {
                 seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
         while (!next.isEmpty() && asked.size() < LARGEST_DEPLOYMENT) {
             asked.addAll(next);
-            ask(next);
+            NodeQueries.each(next, address -> reader.read(address, Optional.empty()))
+                    .forEach((address, answer) -> answer.ifPresent(observation -> answers.put(address, observation)));
             next = unasked(asked);
         }
         return new ReplicationAssembler().look(List.copyOf(answers.values()));
-    }
-
-    private void ask(Collection<NodeAddress> addresses) {
-        Map<NodeAddress, CompletableFuture<Optional<NodeObservation>>> underWay = new LinkedHashMap<>();
-        addresses.forEach(address ->
-                underWay.put(address, reader.read(address, Optional.empty()).toCompletableFuture()));
-        underWay.forEach(
-                (address, answer) -> answer.join().ifPresent(observation -> answers.put(address, observation)));
     }
 
     private Collection<NodeAddress> unasked(Set<NodeAddress> asked) {

@@ -98,12 +98,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
     }
 
-    /** Who is told of every further snapshot, on the poller's thread; must not block. */
+    /** The listener gets each further snapshot on the poller's thread, and must not block. */
     public void onSnapshot(Consumer<DeploymentSnapshot> newListener) {
         listener = newListener;
     }
 
-    /** Who is told what {@link #untouched} is told; must not block. */
+    /** The listener gets each call of {@link #untouched}, and must not block. */
     public void onTouch(Consumer<Boolean> newListener) {
         onTouch = newListener;
     }
@@ -119,7 +119,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         poller.hideWhile(condition);
     }
 
-    /** Who tells what the Sentinels say, with every further snapshot. */
+    /** Adds the reports of the Sentinels to each further snapshot. */
     public void watchedBy(Supplier<SentinelReports> reports) {
         sentinels = reports;
     }

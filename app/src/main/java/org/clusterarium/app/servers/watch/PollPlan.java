@@ -50,7 +50,7 @@ public record PollPlan(
 
         private static final Duration CROWD = Duration.ofSeconds(1);
 
-        /** The pause after a round; who is asked in it, {@link PollTurns} says. */
+        /** The pause after a round. {@link PollTurns} chooses the nodes of a round. */
         Duration interval(boolean alarmed, boolean isResting, int nodes) {
             Duration base = alarmed ? alarm : isResting ? resting : calm;
             return nodes > NODES_AT_FULL_PACE && base.compareTo(CROWD) < 0 ? CROWD : base;

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * thread-safe.
  */
 final class PollTurns {
-    /** Those who tell their views in every round; several, in case one is cut off. */
+    /** Nodes that tell their views in every round; several, in case one is cut off. */
     static final int WITNESSES = 3;
     /** Lines of CLUSTER NODES that a crowd prints for us, as many as the largest cluster at full pace. */
     static final int LINES_PER_SECOND = PollRhythm.NODES_AT_FULL_PACE * PollRhythm.NODES_AT_FULL_PACE;
