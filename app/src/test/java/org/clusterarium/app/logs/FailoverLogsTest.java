@@ -39,9 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailoverLogsTest {
     private static final int FAILOVERS = Integer.getInteger("failovers", 5);
     private static final Duration ROUND = Duration.ofMillis(20);
+    static final PollRhythm RHYTHM = new PollRhythm(ROUND, ROUND, ROUND, ROUND);
     /** A node that comes back is asked at once. */
-    private static final GatewayLimits LIMITS =
-            new GatewayLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), ROUND, ROUND);
+    static final GatewayLimits LIMITS = new GatewayLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), ROUND, ROUND);
 
     @TempDir
     Path folder;
@@ -129,7 +129,7 @@ class FailoverLogsTest {
         ClusterSession session = new ClusterSession(
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, LIMITS),
-                PollPlan.of(cluster.addresses(), new PollRhythm(ROUND, ROUND, ROUND, ROUND)),
+                PollPlan.of(cluster.addresses(), RHYTHM),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
         session.start();

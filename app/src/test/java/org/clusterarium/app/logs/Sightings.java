@@ -16,6 +16,8 @@ import org.clusterarium.model.trace.TraceEvent;
  */
 final class Sightings {
     private static final long TOLERANCE_MICROS = 100_000;
+    /** No server of these tests is dead for so short a time. */
+    private static final long GLITCH_MICROS = 1_000_000;
     /** On a busy machine an answer can be so many rounds late. */
     private static final int LATE_ROUNDS = 8;
 
@@ -88,8 +90,26 @@ final class Sightings {
                         .toList();
                 yield change == all.getFirst() || change == all.getLast();
             }
+            // Sentinels log this only with loglevel verbose
+            case TraceEvent.SentinelSaid said -> !said.event().endsWith("role-change");
+            // a Sentinel closes the connections of all clients when it changes the role of a server
+            case TraceEvent.Answering change ->
+                !isBeside(
+                        event,
+                        new TraceEvent.Answering(0, change.node(), !change.answers()),
+                        -GLITCH_MICROS,
+                        GLITCH_MICROS);
+            case TraceEvent.BecameReplica again -> !isBeside(event, again, -GLITCH_MICROS, 0);
             default -> true;
         };
+    }
+
+    /** Whether another event was recorded within these microseconds of one. */
+    private boolean isBeside(TraceEvent event, TraceEvent other, long from, long to) {
+        return events.stream()
+                .filter(one ->
+                        one.timeMicros() > event.timeMicros() + from && one.timeMicros() < event.timeMicros() + to)
+                .anyMatch(one -> isSame(one, other));
     }
 
     /** The oldest answer on which the picture before relied. */

@@ -91,7 +91,12 @@ public final class RealRedis implements AutoCloseable {
 
     /** @param configuration what it watches; it writes to the file */
     public static RealRedis startSentinel(Path configuration) {
-        List<String> program = List.of(TestServer.REDIS_7.server(), configuration.toString(), "--sentinel");
+        return startSentinel(TestServer.REDIS_7, configuration);
+    }
+
+    /** As {@link #startSentinel(Path)}, of any server. */
+    public static RealRedis startSentinel(TestServer server, Path configuration) {
+        List<String> program = List.of(server.server(), configuration.toString(), "--sentinel");
         return startAt(program, "127.0.0.1", freePort());
     }
 

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelNews;
 
 /**
  * Compares the clocks of servers: what one writes when it sends a message, and another when it gets it, happened at nearly the same time. Time zones that the logs do not name show up in the same
@@ -18,13 +22,17 @@ import org.clusterarium.model.topology.NodeId;
 final class ClockComparison {
     /** Clocks that differ less are taken for equal: messages travel and wait for so long. */
     private static final long TOLERANCE_MICROS = 100_000;
+    /** A Sentinel names its connection after the first eight digits of its id. */
+    private static final Pattern SENTINEL_CLIENT = Pattern.compile(" name=sentinel-([0-9a-f]{8})-cmd");
 
     private final Map<LoggedServer, Map<LoggedServer, List<Long>>> differences = new HashMap<>();
 
     private ClockComparison() {}
 
     /** Something that several servers write down at the same time. */
-    private record Mark(String what, boolean isFirst) {}
+    private record Mark(String what, boolean isFirst) {
+        static final Mark NONE = new Mark("", false);
+    }
 
     /** By how many microseconds each clock is ahead of most others. Servers that share no message with others are missing. */
     static Map<LoggedServer, Long> of(List<LoggedServer> servers, Function<LoggedServer, NodeId> ids) {
@@ -55,11 +63,26 @@ final class ClockComparison {
             case TOLD -> new Mark("fail " + remark.other() + " " + remark.subject(), false);
             case ELECTION -> new Mark("vote " + by + " " + remark.number(), true);
             case VOTED -> new Mark("vote " + remark.subject() + " " + remark.number(), false);
-            case EVENT ->
-                remark.subject().equals("+vote-for-leader")
-                        ? new Mark("leader " + remark.other(), remark.other().startsWith(by))
-                        : new Mark("", false);
-            default -> new Mark("", false);
+            case TOLD_TO_LEAD, TOLD_TO_FOLLOW -> {
+                Matcher sentinel = SENTINEL_CLIENT.matcher(remark.other());
+                yield sentinel.find() ? new Mark("order " + sentinel.group(1) + " " + by, false) : Mark.NONE;
+            }
+            case EVENT -> mark(SentinelNews.of(remark.subject(), remark.other()), by);
+            default -> Mark.NONE;
+        };
+    }
+
+    private static Mark mark(SentinelNews news, String by) {
+        return switch (news.event()) {
+            case "+vote-for-leader" ->
+                new Mark("leader " + news.rest(), news.rest().startsWith(by));
+            // a Sentinel writes these when it has sent REPLICAOF
+            case "+failover-state-wait-promotion", "+slave-reconf-sent", "+convert-to-slave", "+fix-slave-config" ->
+                news.subject()
+                        .map(to -> new Mark(
+                                "order %.8s %s".formatted(by, AddressId.of(to).value()), true))
+                        .orElse(Mark.NONE);
+            default -> Mark.NONE;
         };
     }
 
@@ -87,7 +110,7 @@ final class ClockComparison {
             if (!ahead.containsKey(start)) {
                 Map<LoggedServer, Long> group = from(start);
                 long usual = usual(group);
-                group.forEach((server, micros) -> ahead.put(server, micros - usual));
+                group.forEach((server, micros) -> ahead.put(server, notable(micros - usual)));
             }
         }
         return ahead;
@@ -103,12 +126,16 @@ final class ClockComparison {
                 if (!group.containsKey(other)) {
                     Collections.sort(found);
                     long median = found.get(found.size() / 2);
-                    group.put(other, ahead + (Math.abs(median) < TOLERANCE_MICROS ? 0 : median));
+                    group.put(other, ahead + notable(median));
                     next.add(other);
                 }
             });
         }
         return group;
+    }
+
+    private static long notable(long differenceMicros) {
+        return Math.abs(differenceMicros) < TOLERANCE_MICROS ? 0 : differenceMicros;
     }
 
     /** The clock of most servers is right, and above all of those that say what their zone is. */

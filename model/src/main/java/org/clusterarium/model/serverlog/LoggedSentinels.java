@@ -78,8 +78,8 @@ public final class LoggedSentinels {
         return new NodeAddress(parts.group(2), Integer.parseInt(parts.group(3)), 0);
     }
 
-    /** Rotated logs may lack the ids and addresses. Sentinels that are known by their logs only get hosts of their own. */
-    private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
+    /** Where the Sentinels are, as far as their logs name each other. */
+    public static Map<NodeId, NodeAddress> addresses(Timeline timeline) {
         Map<NodeAddress, NodeId> named = new LinkedHashMap<>();
         said(timeline, Long.MIN_VALUE)
                 .map(said -> PEER.matcher(said.text()))
@@ -87,6 +87,12 @@ public final class LoggedSentinels {
                 .forEach(peer -> named.put(address(peer), new NodeId(peer.group(1))));
         Map<NodeId, NodeAddress> all = new TreeMap<>();
         named.forEach((address, id) -> all.put(id, address));
+        return all;
+    }
+
+    /** Rotated logs may lack the ids and addresses. Sentinels that are known by their logs only get hosts of their own. */
+    private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
+        Map<NodeId, NodeAddress> all = addresses(timeline);
         List<NodeId> writers = said(timeline, Long.MIN_VALUE)
                 .map(TraceEvent.SentinelSaid::sentinel)
                 .distinct()

@@ -84,7 +84,7 @@ final class LoggedServer {
             case VERSION -> version = remark.subject();
             case MODE -> mode = remark.subject();
             case OWN_IP -> ip = remark.subject();
-            case TOLD_TO_FOLLOW, TOLD_TO_LEAD -> ip = remark.other().replaceFirst(":\\d+$", "");
+            case TOLD_TO_FOLLOW, TOLD_TO_LEAD -> ip = remark.other().replaceFirst(":\\d+ .*", "");
             default -> {}
         }
     }

@@ -60,7 +60,8 @@ final class MomentMaker {
         List<ClusterNode> nodes =
                 members.stream().map(member -> member.node(hasSlots)).toList();
         SlotSet answering = members.stream().map(Member::covered).reduce(SlotSet.EMPTY, SlotSet::plus);
-        if (nodes.equals(latest) && answering.equals(covered)) {
+        // logs of Sentinels alone have no members, but still make one snapshot
+        if (!all.isEmpty() && nodes.equals(latest) && answering.equals(covered)) {
             return;
         }
         latest = nodes;

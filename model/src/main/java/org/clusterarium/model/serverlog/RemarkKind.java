@@ -52,10 +52,10 @@ enum RemarkKind {
     FOLLOWS("Configuration change detected. Reconfiguring myself as a replica of ", "(?:node )?ID1.*"),
     /** The node {@code subject} replicates {@code other}. */
     REPLICATES("Node ", "ID1 is now a replica of node ID2 in shard .*"),
-    /** It follows the server at {@code subject} because it was told to, over a connection to its own address {@code other}. */
-    TOLD_TO_FOLLOW("REPLICAOF ", "(?<subject>\\S+) enabled \\(user request from '.* laddr=(?<other>\\S+) .*"),
-    /** It is a master because it was told to, over a connection to its own address {@code other}. */
-    TOLD_TO_LEAD("", "(?:MASTER|PRIMARY) MODE enabled \\(user request from '.* laddr=(?<other>\\S+) .*"),
+    /** It follows the server at {@code subject} because a client told it to; {@code other} is its own address, then more about the client. */
+    TOLD_TO_FOLLOW("REPLICAOF ", "(?<subject>\\S+) enabled \\(user request from '.* laddr=(?<other>.*)"),
+    /** It is a master because a client told it to; {@code other} as before. */
+    TOLD_TO_LEAD("", "(?:MASTER|PRIMARY) MODE enabled \\(user request from '.* laddr=(?<other>.*)"),
     /** It copies from the server at {@code subject}. */
     CONNECTS("Connecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+)"),
     RECONNECTS("Reconnecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+).*"),

@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelNews;
 
 /**
  * When a server did not answer, as far as logs tell it.
@@ -64,6 +66,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
                         lost.remove(one.by());
                     }
                     case AGREED, TOLD -> fell(new NodeId(remark.subject()), Long.MAX_VALUE);
+                    case EVENT -> suspected(remark).ifPresent(node -> fell(node, Long.MAX_VALUE));
                     case ENDED, CRASHED -> {
                         lost.put(one.by(), Math.min(remark.micros(), lost.getOrDefault(one.by(), Long.MAX_VALUE)));
                         fell(one.by(), remark.micros());
@@ -75,6 +78,16 @@ record Silence(long micros, NodeId node, boolean isOver) {
             }
             found.sort(Comparator.comparingLong(Silence::micros));
             return found;
+        }
+
+        /** The server that a Sentinel has given up. */
+        private Optional<NodeId> suspected(Remark event) {
+            return Optional.of(event)
+                    .filter(said -> said.subject().equals("+sdown"))
+                    .map(said -> SentinelNews.of(said.subject(), said.other()))
+                    .filter(news -> !news.type().equals("sentinel"))
+                    .flatMap(SentinelNews::subject)
+                    .flatMap(address -> directory.at(address.hostAndPort()));
         }
 
         private void fell(NodeId node, long latest) {

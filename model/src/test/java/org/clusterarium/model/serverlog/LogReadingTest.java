@@ -3,6 +3,7 @@ package org.clusterarium.model.serverlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -17,9 +18,11 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogReadingTest {
     private static final List<String> CLUSTERS = RealLogs.CLUSTERS;
+    private static final String SENTINELS = "sentinel-redis-8.0";
     private static final Pattern HOUR = Pattern.compile(" 17:(\\d\\d:\\d\\d\\.\\d{3}) ");
 
     @ParameterizedTest
@@ -79,6 +82,45 @@ class LogReadingTest {
         assertThat(story(report.recording()).stream().map(StoryStep::kind).distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         story(right).stream().map(StoryStep::kind).distinct().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"27081", "27082", "27084"})
+    void clocksOfServersAreComparedWithThoseOfTheirSentinels(String port) {
+        LogReport report = LogReading.read(
+                "logs",
+                RealLogs.of(SENTINELS, ZoneOffset.UTC, (file, line) -> file.startsWith(port) ? hour(line, 16) : line));
+
+        assertThat(report.gaps())
+                .filteredOn(LogGap.ClockAhead.class::isInstance)
+                .map(LogGap.ClockAhead.class::cast)
+                .singleElement()
+                .satisfies(ahead -> {
+                    assertThat(ahead.server()).contains(port);
+                    assertThat(ahead.micros()).isBetween(-3_600_100_000L, -3_599_900_000L);
+                });
+    }
+
+    @Test
+    void aMasterThatNeverReturnsIsSilentSinceItsReplicasLostIt() {
+        List<LogFile> others = RealLogs.of(SENTINELS).stream()
+                .filter(file -> !file.name().startsWith("27080"))
+                .toList();
+
+        assertThat(story(LogReading.read("logs", others).recording()))
+                .extracting(StoryStep::kind)
+                .containsSubsequence(StoryKind.SILENT, StoryKind.PROMOTED);
+    }
+
+    @Test
+    void theLogOfOneSentinelIsAStoryFromItsFirstSuspicionOn() {
+        List<LogFile> one = RealLogs.of(SENTINELS).stream()
+                .filter(file -> file.name().startsWith("27083"))
+                .toList();
+        Recording read = LogReading.read("logs", one).recording();
+
+        assertThat(FailoverStory.latest(read.timeline(), read.toMicros()).map(FailoverStory::startMicros))
+                .contains(Instant.parse("2026-12-22T17:08:39.729Z").toEpochMilli() * 1_000);
     }
 
     @Test

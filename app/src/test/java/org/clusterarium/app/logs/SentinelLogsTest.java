@@ -1,0 +1,176 @@
+package org.clusterarium.app.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
+import org.clusterarium.app.servers.survey.SentinelSurvey;
+import org.clusterarium.app.servers.survey.WallClock;
+import org.clusterarium.app.servers.watch.ClusterSession;
+import org.clusterarium.app.servers.watch.PollPlan;
+import org.clusterarium.app.servers.watch.SentinelWatch;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.ReplicationAssembler;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.serverlog.LogReading;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.testservers.TestServer;
+import org.clusterarium.views.chaos.StoryFormatter;
+import org.clusterarium.views.chaos.StorySentence;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Real failovers by three Sentinels, once recorded by the program and once read from the logs of servers and Sentinels. */
+@Tag("nightly")
+class SentinelLogsTest {
+    private static final int FAILOVERS = Integer.getInteger("failovers", 1);
+
+    @TempDir
+    Path folder;
+
+    private final List<RealRedis> processes = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        processes.forEach(RealRedis::close);
+        processes.clear();
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.clusterarium.app.logs.FailoverLogsTest#versions")
+    void logsTellTheSameAsARecording(TestServer version) throws IOException {
+        for (int i = 0; i < FAILOVERS; i++) {
+            start(version);
+            Sightings seen = failOver();
+            Recording read = readLogs(Files.createTempDirectory(folder, "logs"));
+            List<String> differences = seen.compare(read.events());
+            System.out.println(version + ": recorded so many milliseconds after the logs: " + seen.delaysMillis());
+
+            assertThat(differences).as("what the logs tell otherwise").isEmpty();
+            assertThat(String.join("\n", story(read)))
+                    .containsSubsequence("(SDOWN)", "(ODOWN", "leads the failover", "now get the address", "is back");
+            stop();
+        }
+    }
+
+    private void start(TestServer version) throws IOException {
+        RealRedis master = RealRedis.start(version);
+        String port = Integer.toString(master.address().port());
+        processes.add(master);
+        for (int i = 0; i < 2; i++) {
+            processes.add(RealRedis.start(version, "--replicaof", "127.0.0.1", port));
+        }
+        // otherwise Sentinels would find the replicas only ten seconds later
+        Eventually.isTrue("both replicas have the data", () -> master.log().split("succeeded").length == 3);
+        String watched = "sentinel monitor main 127.0.0.1 " + port
+                + " 2\nsentinel down-after-milliseconds main 2000\nsentinel failover-timeout main 10000\n";
+        for (int i = 0; i < 3; i++) {
+            Path file = Files.writeString(Files.createTempFile(folder, "sentinel", ".conf"), watched);
+            processes.add(RealRedis.startSentinel(version, file));
+        }
+    }
+
+    private Sightings failOver() {
+        RealRedis master = processes.getFirst();
+        List<NodeAddress> addresses =
+                processes.stream().map(one -> one.address().withoutBus()).toList();
+        RecordedTimeline timeline = new RecordedTimeline();
+        ServerGateway gateway = new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, FailoverLogsTest.LIMITS);
+        ReplicationAssembler replication = new ReplicationAssembler();
+        try (SentinelWatch sentinels = new SentinelWatch(
+                        new SentinelWatch.Sources(addresses.subList(3, 6), Optional::empty),
+                        gateway,
+                        new SentinelSurvey(gateway, gateway::routes, Optional.empty(), WallClock::micros),
+                        gateway::routes,
+                        WallClock::micros,
+                        timeline::append,
+                        () -> {});
+                ClusterSession session = new ClusterSession(
+                        new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), timeline),
+                        gateway,
+                        new PollPlan(
+                                () -> addresses.subList(0, 3),
+                                FailoverLogsTest.RHYTHM,
+                                (id, announced) -> announced,
+                                reachable -> reachable,
+                                answers -> MonitoredGroups.of(replication.look(answers), sentinels.latest())),
+                        WallClock::micros,
+                        () -> Surroundings.REMOTE)) {
+            session.watchedBy(sentinels::latest);
+            sentinels.start();
+            session.start();
+            Eventually.isTrue("all know each other", () -> isWhole(session.latest()));
+            long start = WallClock.micros();
+            master.kill();
+            Eventually.isTrue("all Sentinels name the new master", () -> count(timeline, "+switch-master") == 3);
+            master.startAgain();
+            Eventually.isTrue(
+                    "it is back as a replica",
+                    () -> count(timeline, "+convert-to-slave") > 0 && isWhole(session.latest()));
+            return new Sightings(timeline, start);
+        }
+    }
+
+    private static long count(Timeline timeline, String event) {
+        return timeline.events(0, Long.MAX_VALUE).stream()
+                .filter(one -> one instanceof TraceEvent.SentinelSaid said
+                        && said.event().equals(event))
+                .count();
+    }
+
+    private static boolean isWhole(DeploymentSnapshot now) {
+        return now.topology().nodes().stream()
+                                .filter(ClusterNode::isReplica)
+                                .filter(node -> now.answers(node.id())
+                                        && now.nodes().get(node.id()).masterLinkUp())
+                                .count()
+                        == 2
+                && now.sentinels().all().stream()
+                                .flatMap(sentinel -> sentinel.masters().stream())
+                                .filter(master -> master.replicas().size() == 2
+                                        && master.sentinels().size() == 2)
+                                .count()
+                        == 3;
+    }
+
+    private Recording readLogs(Path logs) throws IOException {
+        for (RealRedis one : processes) {
+            Files.writeString(logs.resolve(one.address().port() + ".log"), one.log());
+        }
+        return LogReading.read(
+                        "logs",
+                        LogFiles.read(List.of(logs), ZoneId.systemDefault()).files())
+                .recording();
+    }
+
+    private static List<String> story(Recording read) {
+        Timeline timeline = read.timeline();
+        long end = read.toMicros();
+        return new StoryFormatter(Locale.ENGLISH)
+                .sentences(FailoverStory.latest(timeline, end), timeline, timeline.snapshotAt(end), end).stream()
+                        .map(StorySentence::text)
+                        .toList();
+    }
+}
