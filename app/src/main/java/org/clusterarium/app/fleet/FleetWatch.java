@@ -15,7 +15,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
-import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.watch.Deployment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,9 +66,9 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     }
 
     @Override
-    public Map<String, List<Incident>> recorded() {
-        Map<String, List<Incident>> all = new HashMap<>();
-        watched.values().forEach(one -> all.put(one.name(), one.recorded()));
+    public Map<String, RecordedDay> recorded() {
+        Map<String, RecordedDay> all = new HashMap<>();
+        watched.values().forEach(one -> one.recorded().ifPresent(day -> all.put(one.name(), day)));
         return all;
     }
 

@@ -1,7 +1,6 @@
 package org.clusterarium.app.fleet;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +22,6 @@ import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.history.History;
-import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -46,7 +44,7 @@ final class WatchedDeployment {
     private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
-    private final CompletableFuture<List<Incident>> lastNight;
+    private final CompletableFuture<RecordedDay> lastNight;
     private Optional<ClusterObservation> servers = Optional.empty();
     private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
@@ -64,12 +62,12 @@ final class WatchedDeployment {
 
     WatchedDeployment(Deployment deployment) {
         this.deployment = deployment;
-        lastNight = read(history -> RecordedDay.readIncidents(history, name(), deployment.nowMicros()), List.of());
+        lastNight = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
 
-    /** Incidents that the history had at the start; none until they are read. */
-    List<Incident> recorded() {
-        return lastNight.getNow(List.of());
+    /** What the history had at the start; empty until it is read. */
+    Optional<RecordedDay> recorded() {
+        return Optional.ofNullable(lastNight.getNow(null));
     }
 
     String name() {
@@ -147,7 +145,7 @@ final class WatchedDeployment {
     /** Reads the history at first, and after the computer has slept: a collector may have watched meanwhile. It does so on another thread. Returns whether that has ended since the last call. */
     private boolean takeRecorded(DeploymentSnapshot now) {
         if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
-            reading = Optional.of(read(history -> RecordedDay.read(history, name(), now), RecordedDay.NONE));
+            reading = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
         }
         Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone).map(CompletableFuture::join);
         read.ifPresent(recorded -> {
@@ -157,15 +155,15 @@ final class WatchedDeployment {
         return read.isPresent();
     }
 
-    private interface Question<T> {
-        T ask(History history) throws IOException;
+    private interface Question {
+        RecordedDay ask(History history) throws IOException;
     }
 
     /** A history that cannot be read counts as empty: the page that shows it says why. */
-    private <T> CompletableFuture<T> read(Question<T> question, T nothing) {
+    private CompletableFuture<RecordedDay> read(Question question) {
         Optional<History> history = deployment.history();
         if (history.isEmpty()) {
-            return CompletableFuture.completedFuture(nothing);
+            return CompletableFuture.completedFuture(RecordedDay.NONE);
         }
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -174,10 +172,11 @@ final class WatchedDeployment {
                     } catch (IOException | RuntimeException e) {
                         LoggerFactory.getLogger(WatchedDeployment.class)
                                 .debug("The history of {} was not read", name(), e);
-                        return nothing;
+                        return RecordedDay.NONE;
                     }
                 },
-                Thread::startVirtualThread);
+                // SQLite would keep the carrier of a virtual thread, and so hold up the polls
+                Thread.ofPlatform().daemon().name("history-reader")::start);
     }
 
     /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */

@@ -33,9 +33,14 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
         return of(now, commands, incidents, masters);
     }
 
-    /** Only the incidents, for which no server needs to have answered. Reads the history: not for the thread that draws. */
-    public static List<Incident> readIncidents(History history, String name, long nowMicros) throws IOException {
-        return recent(history.incidents(name, 0, nowMicros), end(nowMicros));
+    /** What is known before any server has answered: the slices count the commands of replicas, too. Reads the history: not for the thread that draws. */
+    public static RecordedDay read(History history, String name, long nowMicros) throws IOException {
+        long to = end(nowMicros);
+        return of(
+                to,
+                List.copyOf(history.points(name, Metric.COMMANDS, start(to), to).values()),
+                history.incidents(name, 0, nowMicros),
+                Map.of());
     }
 
     private static RecordedDay of(
@@ -43,10 +48,14 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
             Map<NodeId, List<Point>> commands,
             List<Incident> incidents,
             Map<String, RecordedDay> masters) {
-        long to = end(now.timeMicros());
         List<List<Point>> served = now.topology().masters().stream()
                 .map(master -> commands.getOrDefault(master.id(), List.of()))
                 .toList();
+        return of(end(now.timeMicros()), served, incidents, masters);
+    }
+
+    private static RecordedDay of(
+            long to, List<List<Point>> served, List<Incident> incidents, Map<String, RecordedDay> masters) {
         return new RecordedDay(
                 DayLog.recorded(start(to), Point.sum(served, start(to), to, DayLog.SLICES), incidents),
                 recent(incidents, to),

@@ -9,6 +9,8 @@ import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.text.Text;
@@ -43,6 +45,9 @@ final class CutTexts {
                 || node.getStyleClass().contains("headers-region")) {
             return;
         }
+        if (node instanceof TableView<?> table && hidesColumns(table)) {
+            found.add(SilentControls.name(node) + " has columns beyond its edge, and does not scroll");
+        }
         // the user can widen a column
         if (node instanceof Labeled label && label.isTextTruncated() && !(node instanceof TableCell)) {
             found.add(SilentControls.name(node) + " is shortened: " + label.getText());
@@ -57,6 +62,14 @@ final class CutTexts {
                             : room;
             parent.getChildrenUnmodifiable().forEach(child -> look(child, inner, !scrolls));
         }
+    }
+
+    private static boolean hidesColumns(TableView<?> table) {
+        return !TableView.UNCONSTRAINED_RESIZE_POLICY.equals(table.getColumnResizePolicy())
+                && table.getVisibleLeafColumns().stream()
+                                .mapToDouble(TableColumn::getWidth)
+                                .sum()
+                        > table.getWidth() + SLACK;
     }
 
     private Bounds reach(Node scroller, Bounds room) {

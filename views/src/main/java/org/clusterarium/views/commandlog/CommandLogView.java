@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
@@ -19,6 +18,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,7 @@ public final class CommandLogView extends VBox {
         this.texts = texts;
         clock = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", texts.locale()).withZone(ZoneId.systemDefault());
         getStyleClass().add("command-log");
-        getStylesheets()
-                .add(Objects.requireNonNull(CommandLogView.class.getResource("CommandLog.css"))
-                        .toExternalForm());
+        Parts.style(this, CommandLogView.class, "CommandLog.css");
         CheckBox polls = new CheckBox(texts.get("polls"));
         polls.setId("log-polls");
         polls.selectedProperty().bindBidirectional(viewModel.polls());
@@ -56,8 +54,7 @@ public final class CommandLogView extends VBox {
         bar.getStyleClass().add("command-log-bar");
         list.setId("log-list");
         Spoken.name(list, texts.get("title"));
-        Label none = new Label(texts.get("none"));
-        none.getStyleClass().add("muted");
+        Label none = Parts.label(texts.get("none"), "muted");
         list.setPlaceholder(none);
         list.setCellFactory(view -> new EntryCell());
         VBox.setVgrow(list, Priority.ALWAYS);
@@ -96,15 +93,12 @@ public final class CommandLogView extends VBox {
 
     /** Time, line, outcome. */
     private final class EntryCell extends ListCell<CommandLog.Entry> {
-        private final Label time = new Label();
-        private final Label line = new Label();
-        private final Label outcome = new Label();
+        private final Label time = Parts.label("", "command-log-time");
+        private final Label line = Parts.label("", "command-log-line");
+        private final Label outcome = Parts.label("", "command-log-outcome");
         private final HBox row;
 
         EntryCell() {
-            time.getStyleClass().add("command-log-time");
-            line.getStyleClass().add("command-log-line");
-            outcome.getStyleClass().add("command-log-outcome");
             time.setMinWidth(Region.USE_PREF_SIZE);
             line.setMinWidth(0);
             Region gap = new Region();

@@ -49,7 +49,7 @@ public final class ConsoleView extends StackPane {
     private final CompletionPopup completions;
     private final ComboBox<Optional<NodeAddress>> nodes = new ComboBox<>();
     private final ToggleButton json;
-    private final Label question = new Label();
+    private final Label question = Parts.paragraph("");
     private final Button agree;
     private final HBox waiting;
     private final PageView page;
@@ -78,8 +78,6 @@ public final class ConsoleView extends StackPane {
         agree = button("agree", viewModel::agree);
         waiting = new HBox(question, agree, button("cancel", viewModel::cancel));
         waiting.getStyleClass().add("console-waiting");
-        question.setWrapText(true);
-        question.setMinHeight(USE_PREF_SIZE);
         VBox body = new VBox(output, waiting, line);
         body.getStyleClass().add("console");
         VBox.setVgrow(output, Priority.ALWAYS);

@@ -1,7 +1,6 @@
 package org.clusterarium.views.control;
 
 import java.util.List;
-import java.util.Objects;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -15,9 +14,7 @@ public final class Dialogs {
 
     /** Gives a dialog their styles: {@code dialog-veil}, {@code dialog-box}, {@code dialog-title}, {@code dialog-progress}. */
     public static void dress(Parent dialog) {
-        dialog.getStylesheets()
-                .add(Objects.requireNonNull(Dialogs.class.getResource("Dialog.css"))
-                        .toExternalForm());
+        Parts.style(dialog, Dialogs.class, "Dialog.css");
     }
 
     /** Makes a layer over the window a dialog: screen readers tell its title, and the Tab key goes round in it. */

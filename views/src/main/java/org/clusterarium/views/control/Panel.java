@@ -15,8 +15,7 @@ public final class Panel extends VBox {
     /** @param content grows with the panel */
     public Panel(String title, Node content) {
         getStyleClass().add("panel");
-        Label label = new Label(title);
-        label.getStyleClass().add("panel-title");
+        Label label = Parts.label(title, "panel-title");
         label.setMinWidth(Region.USE_PREF_SIZE);
         header.getStyleClass().add("panel-header");
         HBox.setHgrow(spacer, Priority.ALWAYS);

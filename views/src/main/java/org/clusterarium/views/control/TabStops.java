@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.Control;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The controls at which the Tab key stops. */
@@ -25,6 +29,33 @@ public final class TabStops {
         return node instanceof Parent parent && !isWhole
                 ? Stream.concat(own, parent.getChildrenUnmodifiable().stream().flatMap(TabStops::stops))
                 : own;
+    }
+
+    /** Makes many controls of one kind a single stop: Tab leaves them, and the arrow keys go from one to the next. */
+    public static void join(Parent group) {
+        group.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            boolean isTab = event.getCode() == KeyCode.TAB;
+            // in a text, left and right move the caret
+            boolean isText = event.getTarget() instanceof TextInputControl;
+            boolean isBack = isTab
+                    ? event.isShiftDown()
+                    : event.getCode() == KeyCode.UP || event.getCode() == KeyCode.LEFT && !isText;
+            boolean isOn = event.getCode() == KeyCode.DOWN || event.getCode() == KeyCode.RIGHT && !isText;
+            if (!(isTab || isBack || isOn)
+                    || event.isShortcutDown()
+                    || event.isAltDown()
+                    || !isTab && event.isShiftDown()) {
+                return;
+            }
+            List<Node> way = isBack ? in(group).reversed() : in(group);
+            if (event.getTarget() instanceof Node owner && way.contains(owner)) {
+                if (isTab || owner != way.getLast()) {
+                    (isTab ? way.getLast() : owner)
+                            .requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
+                }
+                event.consume();
+            }
+        });
     }
 
     /** Whether a node is this part, or lies inside it. */

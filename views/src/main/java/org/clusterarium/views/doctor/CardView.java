@@ -23,6 +23,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
@@ -51,12 +52,10 @@ final class CardView extends VBox {
         HBox.setHgrow(what, Priority.ALWAYS);
         HBox title = new HBox(icon, what);
         title.getStyleClass().add("doctor-title");
-        Label why = DoctorView.wrapped(new Label(card.why()));
-        why.getStyleClass().addAll("muted", "small");
+        Label why = Parts.paragraph(card.why(), "muted", "small");
         getChildren().addAll(title, why);
         for (String fact : card.evidence()) {
-            Label evidence = DoctorView.wrapped(new Label(WrappedAddresses.unbroken(fact)));
-            evidence.getStyleClass().add("doctor-evidence");
+            Label evidence = Parts.paragraph(WrappedAddresses.unbroken(fact), "doctor-evidence");
             getChildren().add(evidence);
         }
         if (!what.others().isEmpty()) {
@@ -69,8 +68,7 @@ final class CardView extends VBox {
             });
             getChildren().add(what.others().size() > MOST_LINKS ? folded(row, texts) : row);
         }
-        Label help = DoctorView.wrapped(new Label(card.help()));
-        help.getStyleClass().add("small");
+        Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
         if (card.isRepairable()) {
             way.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));

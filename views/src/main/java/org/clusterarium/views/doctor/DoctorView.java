@@ -2,7 +2,6 @@ package org.clusterarium.views.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
@@ -31,10 +30,10 @@ public final class DoctorView extends VBox {
     private final DoctorViewModel viewModel;
     private final Messages texts;
     private final CardView.Way way;
-    private final Label title = new Label();
+    private final Label title = Parts.paragraph("", "muted", "small");
     private final Button examine;
     private final ProgressBar progress = new ProgressBar(ProgressBar.INDETERMINATE_PROGRESS);
-    private final Label failure = new Label();
+    private final Label failure = Parts.paragraph("", "obstacle");
     private final VBox content = new VBox();
     private final Label operating;
     private final Subscription updates;
@@ -48,28 +47,22 @@ public final class DoctorView extends VBox {
                 selection, viewModel.canPlan() ? Optional.of(viewModel::planFix) : Optional.empty(), viewModel::accept);
         setId("doctor");
         getStyleClass().add("doctor");
-        getStylesheets()
-                .add(Objects.requireNonNull(DoctorView.class.getResource("Doctor.css"))
-                        .toExternalForm());
+        Parts.style(this, DoctorView.class, "Doctor.css");
         examine = new Button(texts.get("examine"), new FontIcon("mdi2r-refresh"));
         examine.setId("doctor-examine");
         examine.getStyleClass().add("compact");
         examine.setMinWidth(USE_PREF_SIZE);
         examine.setTooltip(new Tooltip(texts.get("examine.help")));
 
-        title.getStyleClass().addAll("muted", "small");
-        wrapped(title);
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
         HBox head = new HBox(title, examine);
         head.getStyleClass().add("doctor-head");
         progress.setMaxWidth(Double.MAX_VALUE);
         progress.setAccessibleText(texts.get("examining"));
-        wrapped(failure).getStyleClass().add("obstacle");
         failure.setId("doctor-failure");
         content.getStyleClass().add("doctor-list");
-        operating = wrapped(new Label(texts.get("operating")));
-        operating.getStyleClass().addAll("muted", "small");
+        operating = Parts.paragraph(texts.get("operating"), "muted", "small");
         getChildren().setAll(head, progress, failure, operating, content);
         updates = viewModel.state().subscribe(this::show);
     }
@@ -100,7 +93,7 @@ public final class DoctorView extends VBox {
                 && !state.isExamining()
                 && state.failure().isEmpty();
         if (nothing) {
-            content.getChildren().setAll(wrapped(new Label(texts.get("empty"))));
+            content.getChildren().setAll(Parts.paragraph(texts.get("empty")));
             shown = Optional.empty();
         } else if (!state.report().map(DoctorView::withoutTitle).equals(shown) && !isGivingReason()) {
             shown = state.report().map(DoctorView::withoutTitle);
@@ -144,9 +137,7 @@ public final class DoctorView extends VBox {
     }
 
     private Label heading(String key) {
-        Label heading = new Label(texts.get(key));
-        heading.getStyleClass().add("section-title");
-        return heading;
+        return Parts.label(texts.get(key), "section-title");
     }
 
     private Node accepted(DoctorReport.Accepted risk) {
@@ -154,7 +145,7 @@ public final class DoctorView extends VBox {
         undo.getStyleClass().addAll("compact", "doctor-undo");
         undo.setMinWidth(USE_PREF_SIZE);
         undo.setOnAction(event -> viewModel.takeBack(risk.kind()));
-        VBox words = new VBox(wrapped(new Label(risk.what())));
+        VBox words = new VBox(Parts.paragraph(risk.what()));
         if (!risk.reason().isEmpty()) {
             words.getChildren().add(muted(texts.get("accepted.reason", risk.reason())));
         }
@@ -165,15 +156,7 @@ public final class DoctorView extends VBox {
     }
 
     private static Label muted(String text) {
-        Label label = wrapped(new Label(text));
-        label.getStyleClass().addAll("muted", "small");
-        return label;
-    }
-
-    static Label wrapped(Label label) {
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
+        return Parts.paragraph(text, "muted", "small");
     }
 
     /** Every area that a check looks at, with its condition. */
@@ -190,8 +173,7 @@ public final class DoctorView extends VBox {
                 SeverityStyle look = SeverityStyle.of(line.condition());
                 FontIcon icon = look.icon();
                 Pill.setTone(icon, look.tone());
-                Label text = DoctorView.wrapped(new Label(line.name() + ": " + line.text()));
-                text.getStyleClass().add("small");
+                Label text = Parts.paragraph(line.name() + ": " + line.text(), "small");
                 GridPane.setValignment(icon, VPos.TOP);
                 addRow(getRowCount(), icon, text);
             }

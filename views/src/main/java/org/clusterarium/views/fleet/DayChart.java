@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Line;
-import javafx.scene.shape.Polyline;
+import javafx.scene.shape.LineTo;
+import javafx.scene.shape.MoveTo;
+import javafx.scene.shape.Path;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.DayLog;
 
@@ -44,12 +46,19 @@ final class DayChart extends Pane {
                 .mapToDouble(slice -> slice.commandsPerSecond().orElse(0))
                 .reduce(1, Math::max);
         double perSlice = width / DayLog.SLICES;
-        Polyline curve = new Polyline();
+        Path curve = new Path();
         curve.getStyleClass().add("day-line");
+        long joinedMicros = Long.MIN_VALUE;
         for (DayLog.Slice slice : slices) {
             double right =
                     width - (end - slice.startMicros() - DayLog.SLICE_MICROS) / (double) DayLog.SLICE_MICROS * perSlice;
-            slice.commandsPerSecond().ifPresent(rate -> curve.getPoints().addAll(right, height * (1 - rate / most)));
+            if (slice.commandsPerSecond().isPresent()) {
+                double y = height * (1 - slice.commandsPerSecond().getAsDouble() / most);
+                // no line crosses a time that was not recorded
+                curve.getElements()
+                        .add(slice.startMicros() == joinedMicros ? new LineTo(right, y) : new MoveTo(right, y));
+                joinedMicros = slice.startMicros() + DayLog.SLICE_MICROS;
+            }
             if (slice.worst() != HealthState.HEALTHY) {
                 getChildren()
                         .add(line(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
@@ -33,6 +34,7 @@ final class FleetIncidents {
     private final IncidentWords stories;
     private final FleetView.Ways ways;
     private final Hyperlink worst = new Hyperlink();
+    private final Label rest = new Label();
     private final ListView<FleetIncident> list = new ListView<>();
     private List<FleetRow> rows = List.of();
 
@@ -42,9 +44,12 @@ final class FleetIncidents {
         history = new HistoryWords(language, ZoneId.systemDefault());
         stories = new IncidentWords(language, ZoneId.systemDefault());
         worst.setId("fleet-worst");
-        worst.getStyleClass().add("page-detail");
-        worst.setWrapText(true);
-        worst.setMinHeight(Region.USE_PREF_SIZE);
+        rest.setId("fleet-night");
+        for (Labeled line : List.<Labeled>of(worst, rest)) {
+            line.getStyleClass().add("page-detail");
+            line.setWrapText(true);
+            line.setMinHeight(Region.USE_PREF_SIZE);
+        }
         list.setId("fleet-incidents");
         Spoken.name(list, words.text("incidents.name"));
         list.setPlaceholder(new Label(words.text("incidents.none")));
@@ -58,9 +63,9 @@ final class FleetIncidents {
         });
     }
 
-    /** A link to the worst incident; hidden if there is none. */
-    Node sentence() {
-        return worst;
+    /** A link to the worst incident if there is one, and how much of the day is unknown. */
+    Node sentences() {
+        return new VBox(worst, rest);
     }
 
     Region list() {
@@ -75,6 +80,8 @@ final class FleetIncidents {
             list.getItems().setAll(all);
         }
         Parts.show(worst, !all.isEmpty());
+        rest.setText(words.night(now, all.isEmpty()));
+        Parts.show(rest, !rest.getText().isEmpty());
         all.stream()
                 .min(Comparator.comparing(FleetIncident::incident, Review.WORST_FIRST))
                 .ifPresent(one -> {
@@ -98,12 +105,11 @@ final class FleetIncidents {
     }
 
     private final class Row extends ListCell<FleetIncident> {
-        private final Label title = new Label();
+        private final Label title = Parts.label("", "strong");
         private final Label story = new Label();
         private final VBox lines = new VBox(title, story);
 
         Row() {
-            title.getStyleClass().add("strong");
             story.setWrapText(true);
             // the list decides the width, and the text wraps
             setPrefWidth(0);

@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.RecordedDay;
+import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.watch.Deployment;
 
@@ -17,14 +20,14 @@ import org.clusterarium.model.watch.Deployment;
  * @param settings of the connection that leads to it; empty for a lab, a simulation or a recording
  * @param deployment empty while the program is not connected
  * @param status empty while nothing was seen of it
- * @param incidents that are known, the oldest first; those of the history are there before the status
+ * @param recorded what the history had at the start, which is known before the status; empty until it is read
  */
 public record FleetRow(
         String name,
         Optional<ConnectionSettings> settings,
         Optional<Deployment> deployment,
         Optional<DeploymentStatus> status,
-        List<Incident> incidents) {
+        Optional<RecordedDay> recorded) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
@@ -45,7 +48,7 @@ public record FleetRow(
                                 settings,
                                 deployment,
                                 Optional.of(master),
-                                master.knownIncidents()));
+                                Optional.empty()));
     }
 
     /** Whether it is one of several masters of its deployment. */
@@ -53,9 +56,29 @@ public record FleetRow(
         return status.filter(known -> !known.name().equals(name)).isPresent();
     }
 
+    /** All that are known, the oldest first. */
+    List<Incident> incidents() {
+        return status.map(DeploymentStatus::knownIncidents)
+                .filter(known -> !known.isEmpty())
+                .or(() -> recorded.map(RecordedDay::incidents))
+                .orElse(List.of());
+    }
+
+    /** For how much of the last 24 hours the window or a collector has watched it, in steps of ten minutes. */
+    long watchedMicros() {
+        long from = nowMicros() - Period.DAY;
+        return DayLog.SLICE_MICROS
+                * Stream.concat(recorded.map(RecordedDay::slices).stream(), status.map(DeploymentStatus::day).stream())
+                        .flatMap(List::stream)
+                        .mapToLong(DayLog.Slice::startMicros)
+                        .filter(start -> start >= from && start + DayLog.SLICE_MICROS <= from + Period.DAY)
+                        .distinct()
+                        .count();
+    }
+
     /** Empty if none is known. */
     Optional<Incident> lastIncident() {
-        return incidents.reversed().stream().findFirst();
+        return incidents().reversed().stream().findFirst();
     }
 
     /** By the clock of the deployment; 0 while it is not connected. */
@@ -70,7 +93,14 @@ public record FleetRow(
 
     /** Equal for two rows if only their figures and the reason of their state differ. */
     List<Object> outline() {
-        return List.of(name, settings, deployment, state(), lastIncident());
+        return List.of(
+                name,
+                settings,
+                deployment,
+                state(),
+                lastIncident(),
+                recorded.isPresent(),
+                status.map(known -> known.day().size() > 1));
     }
 
     /** Empty while it is not known. */

@@ -32,6 +32,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.doctor.HealthMark;
@@ -57,7 +58,7 @@ final class FleetTable extends TableView<FleetRow> {
 
     private boolean isBrief;
     private double fittedEm;
-    private long movedNanos = System.nanoTime();
+    private long movedNanos = System.nanoTime() - POINTING_NANOS;
 
     FleetTable(FleetWords words, Locale language, FleetView.Ways ways) {
         addEventFilter(MouseEvent.MOUSE_MOVED, event -> movedNanos = System.nanoTime());
@@ -68,7 +69,7 @@ final class FleetTable extends TableView<FleetRow> {
         setPlaceholder(new Label());
         Spoken.name(this, words.text("column.name"));
         getStyleClass().add("fleet-table");
-        setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
+        widthProperty().subscribe(() -> fit(fittedEm));
         setRowFactory(table -> new Row(open));
         setOnKeyPressed(event -> {
             FleetRow chosen = getSelectionModel().getSelectedItem();
@@ -83,7 +84,7 @@ final class FleetTable extends TableView<FleetRow> {
         column("nodes", 6.5, row -> figure(words.nodes(row)));
         column("memory", 11, this::memory);
         column("commands", 7.5, row -> figure(words.commands(row)));
-        chart();
+        column("day", 12.5, DayCell::new);
         column("outage", 9, row -> incident(row, ways));
     }
 
@@ -114,10 +115,6 @@ final class FleetTable extends TableView<FleetRow> {
         column(id, em, () -> new Content(content));
     }
 
-    private void chart() {
-        column("day", 12.5, DayCell::new);
-    }
-
     private void column(String id, double em, Supplier<TableCell<FleetRow, FleetRow>> cell) {
         TableColumn<FleetRow, FleetRow> column = new TableColumn<>(words.text("column." + id));
         column.setId("fleet-" + id);
@@ -132,7 +129,7 @@ final class FleetTable extends TableView<FleetRow> {
         getColumns().add(column);
     }
 
-    /** Columns keep their proportions at every size of the font. */
+    /** Columns keep their proportions at every size of the font. If they do not fit, the table scrolls sideways. */
     void fit(double em) {
         fittedEm = em;
         for (TableColumn<FleetRow, ?> column : getColumns()) {
@@ -141,37 +138,37 @@ final class FleetTable extends TableView<FleetRow> {
             column.setMinWidth(column.getId().equals("fleet-problem") ? width / 2 : width);
             column.setPrefWidth(width);
         }
+        boolean fits =
+                getColumns().stream().mapToDouble(TableColumn::getMinWidth).sum() + em < getWidth();
+        setColumnResizePolicy(fits ? CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN : UNCONSTRAINED_RESIZE_POLICY);
     }
 
     private Node state(FleetRow row) {
         HealthMark mark = row.state().map(HealthMark::of).orElse(null);
         FontIcon icon = mark == null ? new FontIcon("mdi2l-lan-disconnect") : mark.icon();
-        Label name = label(words.state(row), "fleet-state");
+        Label name = Parts.label(words.state(row), "fleet-state");
         if (mark != null) {
             Pill.setTone(icon, mark.tone());
             Pill.setTone(name, mark.tone());
         }
-        HBox line = new HBox(icon, lines(name, label(words.since(row), "fleet-second")));
+        HBox line = new HBox(icon, lines(name, Parts.label(words.since(row), "fleet-second")));
         line.getStyleClass().add("fleet-line");
         return line;
     }
 
     private Node name(FleetRow row) {
         return lines(
-                label(row.name(), "fleet-name"), label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
+                Parts.label(row.name(), "fleet-name"),
+                Parts.label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
     private Node problem(FleetRow row) {
-        Label problem = label(words.problem(row), "fleet-problem");
-        problem.setWrapText(true);
-        problem.setMinHeight(USE_PREF_SIZE);
+        Label problem = Parts.paragraph(words.problem(row), "fleet-problem");
         String next = words.next(row);
         if (next.isEmpty() || isBrief) {
             return problem;
         }
-        Label second = label(next, "fleet-next");
-        second.setWrapText(true);
-        second.setMinHeight(USE_PREF_SIZE);
+        Label second = Parts.paragraph(next, "fleet-next");
         return lines(problem, second);
     }
 
@@ -217,14 +214,8 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     private static Label figure(String text) {
-        Label label = label(text, "fleet-number");
+        Label label = Parts.label(text, "fleet-number");
         label.setMinWidth(Region.USE_PREF_SIZE);
-        return label;
-    }
-
-    private static Label label(String text, String style) {
-        Label label = new Label(text);
-        label.getStyleClass().add(style);
         return label;
     }
 

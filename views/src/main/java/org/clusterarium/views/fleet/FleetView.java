@@ -6,13 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
@@ -25,6 +26,7 @@ import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Spoken;
@@ -58,12 +60,14 @@ public final class FleetView extends VBox {
         void forget(String name);
     }
 
+    private static final double WORDS_FROM_EM = 80;
+
     private final FleetViewModel viewModel;
     private final FleetWords words;
     private final Ways ways;
     private final StackPane sign = new StackPane();
-    private final Label answer = new Label();
-    private final Label rest = new Label();
+    private final Label answer = Parts.paragraph("", "page-answer");
+    private final Label rest = Parts.paragraph("", "page-detail");
     private final ChoiceBox<String> groups = new ChoiceBox<>();
     private final ObservableList<FleetRow> rows = FXCollections.observableArrayList();
     private final FleetTable table;
@@ -79,31 +83,35 @@ public final class FleetView extends VBox {
         incidents = new FleetIncidents(words, language, ways);
         setId("fleet");
         getStyleClass().add("fleet");
-        getStylesheets()
-                .add(Objects.requireNonNull(FleetView.class.getResource("Fleet.css"))
-                        .toExternalForm());
+        Parts.style(this, FleetView.class, "Fleet.css");
         sign.getStyleClass().add("answer-sign");
         answer.setId("fleet-answer");
-        answer.getStyleClass().add("page-answer");
-        answer.setWrapText(true);
-        answer.setMinHeight(USE_PREF_SIZE);
-        rest.getStyleClass().add("page-detail");
-        VBox sentences = new VBox(answer, rest, incidents.sentence());
+        VBox sentences = new VBox(answer, rest, incidents.sentences());
         HBox.setHgrow(sentences, Priority.ALWAYS);
         groups.setId("fleet-groups");
         Spoken.name(groups, words.text("group.all"));
         groups.setConverter(new GroupName());
         groups.setOnAction(event -> Optional.ofNullable(groups.getValue()).ifPresent(viewModel.group()::set));
-        Button connect = new Button(words.text("connect"), new FontIcon("mdi2p-plus"));
-        connect.setId("fleet-connect");
-        connect.setMinWidth(USE_PREF_SIZE);
-        connect.setOnAction(event -> ways.connectNew());
-        Button notify = new Button(words.text("notifications"), new FontIcon("mdi2b-bell-outline"));
-        notify.setId("fleet-notifications");
-        notify.setMinWidth(USE_PREF_SIZE);
-        notify.setOnAction(event -> ways.chooseNotifications());
+        Button connect =
+                Parts.button("fleet-connect", words.text("connect"), new FontIcon("mdi2p-plus"), ways::connectNew);
+        Button notify = Parts.button(
+                "fleet-notifications",
+                words.text("notifications"),
+                new FontIcon("mdi2b-bell-outline"),
+                ways::chooseNotifications);
         HBox head = new HBox(sign, sentences, groups, toIncidents, notify, connect);
         head.getStyleClass().add("answer");
+        // with large text, the sentences need the room
+        for (Button button : List.of(notify, connect)) {
+            Hint.explain(button, button.getText());
+            button.contentDisplayProperty()
+                    .bind(Bindings.createObjectBinding(
+                            () -> getWidth() < WORDS_FROM_EM * button.getFont().getSize()
+                                    ? ContentDisplay.GRAPHIC_ONLY
+                                    : ContentDisplay.LEFT,
+                            widthProperty(),
+                            button.fontProperty()));
+        }
 
         table.setItems(rows);
         table.setContextMenu(menu());

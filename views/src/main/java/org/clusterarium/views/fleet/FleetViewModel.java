@@ -22,7 +22,7 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.Notifications;
-import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.migration.MigrationViewModel;
 
@@ -151,25 +151,22 @@ public final class FleetViewModel {
     private List<FleetRow> read() {
         Map<String, DeploymentStatus> statuses = new LinkedHashMap<>();
         fleet.get().now().forEach(status -> statuses.put(status.name(), status));
-        Map<String, List<Incident>> recorded = fleet.get().recorded();
+        Map<String, RecordedDay> recorded = fleet.get().recorded();
         List<FleetRow> next = new ArrayList<>();
         Map<String, ConnectionSettings> closed = new LinkedHashMap<>();
         connections.get().ifPresent(known -> known.saved().forEach(saved -> closed.put(saved.name(), saved)));
         for (Deployment one : open) {
             Optional<ConnectionSettings> saved = Optional.ofNullable(closed.remove(one.name()));
-            Optional<DeploymentStatus> status = Optional.ofNullable(statuses.get(one.name()));
             next.add(new FleetRow(
                     one.name(),
                     saved.or(() -> one.remote().map(remote -> remote.settings())),
                     Optional.of(one),
-                    status,
-                    status.map(DeploymentStatus::knownIncidents)
-                            .filter(known -> !known.isEmpty())
-                            .orElse(recorded.getOrDefault(one.name(), List.of()))));
+                    Optional.ofNullable(statuses.get(one.name())),
+                    Optional.ofNullable(recorded.get(one.name()))));
         }
         closed.values()
-                .forEach(saved -> next.add(
-                        new FleetRow(saved.name(), Optional.of(saved), Optional.empty(), Optional.empty(), List.of())));
+                .forEach(saved -> next.add(new FleetRow(
+                        saved.name(), Optional.of(saved), Optional.empty(), Optional.empty(), Optional.empty())));
         next.sort(FleetRow.WORST_FIRST);
         return List.copyOf(next);
     }

@@ -17,6 +17,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
@@ -97,6 +98,24 @@ final class FleetWords {
                         "closed",
                         rows.stream().filter(row -> row.deployment().isEmpty()).count());
         return Stream.concat(others, closed).collect(Collectors.joining(texts.get("between")));
+    }
+
+    /**
+     * That the last 24 hours were calm, and for how long no deployment was watched: a night without a recording must not look like a calm one. Empty until the
+     * history is read.
+     */
+    String night(List<FleetRow> rows, boolean isCalm) {
+        List<FleetRow> kept = rows.stream()
+                .filter(row -> row.deployment().flatMap(Deployment::remote).isPresent())
+                .toList();
+        if (kept.isEmpty() || kept.stream().anyMatch(row -> row.recorded().isEmpty())) {
+            return "";
+        }
+        long watched = kept.stream().mapToLong(FleetRow::watchedMicros).max().orElseThrow();
+        long missedHours = (Period.DAY - watched) / Period.HOUR;
+        return missedHours == 0
+                ? isCalm ? texts.get("night.calm") : ""
+                : texts.get(isCalm ? "night.calmGap" : "night.gap", missedHours);
     }
 
     private Stream<String> counted(String state, long count) {
@@ -196,10 +215,15 @@ final class FleetWords {
         return row.status().map(DeploymentStatus::figures).filter(figures -> figures.nodes() > 0);
     }
 
+    /** Servers that do not answer this program may all be up. */
     String nodes(FleetRow row) {
+        boolean isSilent =
+                figures(row).filter(figures -> figures.nodesUp() == 0).isPresent();
         return figures(row)
-                .map(figures ->
-                        texts.get("nodes", quantities.count(figures.nodesUp()), quantities.count(figures.nodes())))
+                .map(figures -> texts.get(
+                        "nodes",
+                        isSilent ? "?" : quantities.count(figures.nodesUp()),
+                        quantities.count(figures.nodes())))
                 .orElse("");
     }
 

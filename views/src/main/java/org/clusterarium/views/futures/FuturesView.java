@@ -1,7 +1,6 @@
 package org.clusterarium.views.futures;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -13,6 +12,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
@@ -26,7 +26,7 @@ public final class FuturesView extends VBox {
     private final Messages texts;
     private final Consumer<Deployment> onShow;
     private final GridPane rows = new GridPane();
-    private final Label since = new Label();
+    private final Label since = Parts.label("", "muted", "small");
     private final Subscription updates;
 
     /**
@@ -39,14 +39,11 @@ public final class FuturesView extends VBox {
         this.onShow = onShow;
         setId("futures");
         getStyleClass().add("futures");
-        getStylesheets()
-                .add(Objects.requireNonNull(FuturesView.class.getResource("Futures.css"))
-                        .toExternalForm());
+        Parts.style(this, FuturesView.class, "Futures.css");
         Button fork = button("fork", onFork);
         fork.setId("futures-fork");
         rows.getStyleClass().add("futures-rows");
         since.setText(texts.get("since"));
-        since.getStyleClass().addAll("muted", "small");
         HBox head = new HBox(fork, since);
         head.getStyleClass().add("futures-head");
         getChildren().setAll(head, rows);

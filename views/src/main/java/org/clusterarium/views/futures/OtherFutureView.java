@@ -1,7 +1,6 @@
 package org.clusterarium.views.futures;
 
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Button;
@@ -13,6 +12,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.topology.TopologyView;
@@ -28,7 +28,7 @@ public final class OtherFutureView extends VBox implements FrameView {
     private final MomentViewModel main;
     private final MomentViewModel other = new MomentViewModel();
     private final TopologyView topology;
-    private final Label name = new Label();
+    private final Label name = Parts.label("", "futures-shown");
 
     /**
      * @param main the moment of the window
@@ -53,16 +53,13 @@ public final class OtherFutureView extends VBox implements FrameView {
         close.setAccessibleText(texts.get("uncompare"));
         Hint.explain(close, texts.get("uncompare.help"));
         close.setOnAction(event -> onClose.run());
-        name.getStyleClass().add("futures-shown");
         name.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(name, Priority.ALWAYS);
         HBox title = new HBox(name, close);
         title.getStyleClass().add("futures-title");
         VBox.setVgrow(topology, Priority.ALWAYS);
         getChildren().setAll(title, topology);
-        getStylesheets()
-                .add(Objects.requireNonNull(FuturesView.class.getResource("Futures.css"))
-                        .toExternalForm());
+        Parts.style(this, FuturesView.class, "Futures.css");
     }
 
     /** Shows another simulation. */

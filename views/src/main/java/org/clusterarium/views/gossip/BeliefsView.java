@@ -2,7 +2,6 @@ package org.clusterarium.views.gossip;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -21,6 +20,7 @@ import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Panel;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
@@ -36,7 +36,7 @@ public final class BeliefsView extends StackPane implements FrameView {
     private final Panel panel;
     private final Pill stopwatch = new Pill("", Tone.MUTED);
     private final FittingLabel readout = new FittingLabel("muted", "small");
-    private final Label empty = new Label();
+    private final Label empty = Parts.label("", "muted");
     private final Tooltip tooltip = new Tooltip();
     private BeliefMatrix matrix = BeliefMatrix.EMPTY;
     private NodeNames names;
@@ -50,7 +50,6 @@ public final class BeliefsView extends StackPane implements FrameView {
         canvas.setId("beliefs");
         empty.setText(texts.get("empty"));
         empty.setWrapText(true);
-        empty.getStyleClass().add("muted");
         stopwatch.setId("convergence");
         stopwatch.setMinWidth(0);
         stopwatch.setTooltip(new Tooltip(texts.get("stopwatch.help")));
@@ -62,9 +61,7 @@ public final class BeliefsView extends StackPane implements FrameView {
         panel = new Panel(texts.get("title"), body);
         panel.addAfterTitle(stopwatch);
         getChildren().add(panel);
-        getStylesheets()
-                .add(Objects.requireNonNull(BeliefsView.class.getResource("Gossip.css"))
-                        .toExternalForm());
+        Parts.style(this, BeliefsView.class, "Gossip.css");
         setMinSize(200, 120);
         listen();
     }

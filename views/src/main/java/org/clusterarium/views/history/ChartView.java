@@ -23,6 +23,7 @@ import org.clusterarium.model.history.Point;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.theme.Token;
 
 /** The chart of a period with its legend. Pointer and keys move a cursor, zoom, and open a moment. */
@@ -219,9 +220,8 @@ final class ChartView extends VBox {
     }
 
     private static Label entry(String text, String style) {
-        Label label = new Label(text);
+        Label label = Parts.label(text, style);
         label.setMnemonicParsing(false);
-        label.getStyleClass().add(style);
         return label;
     }
 }

@@ -4,7 +4,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,8 +62,8 @@ public final class HistoryView extends StackPane {
     private final IncidentList incidents;
     private final ComboBox<Named<Optional<Metric>>> metrics = new ComboBox<>();
     private final ComboBox<Named<Predicate<Chart.Line>>> servers = new ComboBox<>();
-    private final Label forecast = wrapped("strong");
-    private final Label forecastWhy = wrapped("history-story");
+    private final Label forecast = Parts.paragraph("", "strong");
+    private final Label forecastWhy = Parts.paragraph("", "history-story");
     private final HBox waiting;
     private final Button retry;
     private final StackPane body = new StackPane();
@@ -79,9 +78,7 @@ public final class HistoryView extends StackPane {
         this.lastMinute = lastMinute;
         words = new HistoryWords(language, ZoneId.systemDefault());
         setId("history");
-        getStylesheets()
-                .add(Objects.requireNonNull(HistoryView.class.getResource("History.css"))
-                        .toExternalForm());
+        Parts.style(this, HistoryView.class, "History.css");
         periods = new PeriodBar(viewModel, words);
         chart = new ChartView(viewModel, words, ways);
         incidents = new IncidentList(words, viewModel.chosenIncident(), ways::open);
@@ -122,8 +119,7 @@ public final class HistoryView extends StackPane {
         metrics.setVisibleRowCount(Metric.values().length + 1);
         servers.setId("history-servers");
         Spoken.name(servers, words.text("servers"));
-        Label hint = new Label(words.text("chart.hint"));
-        hint.getStyleClass().addAll("muted", "small");
+        Label hint = Parts.label(words.text("chart.hint"), "muted", "small");
         FlowPane head = new FlowPane(metrics, servers, hint);
         head.getStyleClass().add("history-periods");
         VBox.setVgrow(chart, Priority.ALWAYS);
@@ -243,18 +239,6 @@ public final class HistoryView extends StackPane {
     }
 
     private Button button(String key, Runnable action) {
-        Button button = new Button(words.text(key));
-        button.setId("history-" + key);
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
-        return button;
-    }
-
-    private static Label wrapped(String style) {
-        Label label = new Label();
-        label.getStyleClass().add(style);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
+        return Parts.button("history-" + key, words.text(key), action);
     }
 }

@@ -14,6 +14,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.doctor.HealthMark;
@@ -38,8 +39,7 @@ final class IncidentList extends ListView<Incident> {
         getStyleClass().add("history-incidents");
         Spoken.name(this, words.text("incidents"));
         setAccessibleHelp(words.text("incidents.help"));
-        Label none = new Label(words.text("incidents.none"));
-        none.getStyleClass().add("muted");
+        Label none = Parts.label(words.text("incidents.none"), "muted");
         setPlaceholder(none);
         setPrefHeight(120);
         setCellFactory(list -> new Row());
@@ -79,11 +79,10 @@ final class IncidentList extends ListView<Incident> {
     }
 
     private final class Row extends ListCell<Incident> {
-        private final Label title = new Label();
+        private final Label title = Parts.label("", "strong");
         private final VBox lines = new VBox(title);
 
         Row() {
-            title.getStyleClass().add("strong");
             title.setWrapText(true);
             lines.getStyleClass().add("history-incident");
             // the list decides the width, and the text wraps
@@ -128,11 +127,9 @@ final class IncidentList extends ListView<Incident> {
         }
 
         private void add(HistoryWords.Step step) {
-            Label time = new Label(step.time());
-            time.getStyleClass().add("history-time");
+            Label time = Parts.label(step.time(), "history-time");
             time.setMinWidth(USE_PREF_SIZE);
-            Label text = new Label(step.text());
-            text.getStyleClass().add("history-story");
+            Label text = Parts.label(step.text(), "history-story");
             text.setWrapText(true);
             lines.getChildren().add(step.time().isEmpty() ? text : new HBox(time, text));
         }

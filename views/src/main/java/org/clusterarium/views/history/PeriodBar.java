@@ -15,6 +15,7 @@ import javafx.util.StringConverter;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.TabStops;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -34,6 +35,7 @@ final class PeriodBar extends FlowPane {
         live = toggle("LIVE", () -> viewModel.live().set(true));
         HBox presets = new HBox(live);
         presets.getStyleClass().add("arrangements");
+        TabStops.join(presets);
         for (Span span : Span.values()) {
             spans.put(span, toggle(span.name(), () -> viewModel.choose(span)));
         }

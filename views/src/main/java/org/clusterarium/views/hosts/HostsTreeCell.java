@@ -29,12 +29,12 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
 
     private final Messages messages;
     private final Quantities quantities;
-    private final Label hostName = new Label();
-    private final Label hostState = new Label();
+    private final Label hostName = Parts.label("", "host-name");
+    private final Label hostState = Parts.label("", "host-state");
     private final FittingLabel address = new FittingLabel("host-address");
     private final HBox hostLine;
     private final NodeGlyph glyph = new NodeGlyph();
-    private final Label port = new Label();
+    private final Label port = Parts.label("", "node-port");
     private final FittingLabel detail = new FittingLabel("node-detail");
     private final Label badge = new Label();
     private final HBox nodeLine;
@@ -46,12 +46,9 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
         getStyleClass().add("hosts-cell");
         // as wide as the tree and no wider: the detail is cut, never scrolled away
         setPrefWidth(0);
-        hostName.getStyleClass().add("host-name");
-        hostState.getStyleClass().add("host-state");
         hostName.setMinWidth(Region.USE_PREF_SIZE);
         hostState.setMinWidth(Region.USE_PREF_SIZE);
         hostLine = line(hostName, hostState, gap(), address);
-        port.getStyleClass().add("node-port");
         port.setMinWidth(Region.USE_PREF_SIZE);
         badge.setMinWidth(Region.USE_PREF_SIZE);
         nodeLine = line(glyph, port, detail, gap(), badge);

@@ -18,6 +18,7 @@ import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.hosts.HostsTreeViewModel.HostBranch;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.DragContent;
@@ -43,9 +44,7 @@ public final class HostsTreeView extends TreeView<TreeLine> {
         this.selection = selection;
         this.menu = menu;
         getStyleClass().add("hosts-tree");
-        getStylesheets()
-                .add(Objects.requireNonNull(HostsTreeView.class.getResource("Hosts.css"))
-                        .toExternalForm());
+        Parts.style(this, HostsTreeView.class, "Hosts.css");
         setShowRoot(false);
         setRoot(new TreeItem<>());
         getSelectionModel().setSelectionMode(SelectionMode.SINGLE);

@@ -2,7 +2,6 @@ package org.clusterarium.views.hosts;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import javafx.geometry.HPos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -10,6 +9,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
@@ -25,12 +25,9 @@ public final class TotalsView extends VBox {
         this.messages = messages;
         quantities = new Quantities(messages.locale());
         getStyleClass().add("totals");
-        getStylesheets()
-                .add(Objects.requireNonNull(TotalsView.class.getResource("Hosts.css"))
-                        .toExternalForm());
+        Parts.style(this, TotalsView.class, "Hosts.css");
         setMinHeight(USE_PREF_SIZE);
-        Label title = new Label(messages.get("totals").toUpperCase(messages.locale()));
-        title.getStyleClass().add("section-title");
+        Label title = Parts.label(messages.get("totals").toUpperCase(messages.locale()), "section-title");
         ColumnConstraints names = new ColumnConstraints();
         names.setHgrow(Priority.ALWAYS);
         ColumnConstraints figures = new ColumnConstraints();
@@ -65,10 +62,8 @@ public final class TotalsView extends VBox {
     }
 
     private Label addRow(String key) {
-        Label name = new Label(messages.get("totals." + key));
-        name.getStyleClass().add("totals-name");
-        Label value = new Label();
-        value.getStyleClass().add("totals-value");
+        Label name = Parts.label(messages.get("totals." + key), "totals-name");
+        Label value = Parts.label("", "totals-value");
         value.setMinWidth(USE_PREF_SIZE);
         grid.addRow(values.size(), name, value);
         return value;

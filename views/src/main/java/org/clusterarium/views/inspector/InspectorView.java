@@ -2,7 +2,6 @@ package org.clusterarium.views.inspector;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
 import javafx.geometry.VPos;
@@ -19,6 +18,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
 import org.clusterarium.views.inspector.InspectorViewModel.Section;
 import org.clusterarium.views.page.CopyableText;
@@ -43,9 +44,7 @@ public final class InspectorView extends ScrollPane {
         empty.setWrapText(true);
         empty.getStyleClass().add("muted");
         getStyleClass().add("inspector");
-        getStylesheets()
-                .add(Objects.requireNonNull(InspectorView.class.getResource("Inspector.css"))
-                        .toExternalForm());
+        Parts.style(this, InspectorView.class, "Inspector.css");
         content.getStyleClass().add("inspector-content");
         setContent(content);
         setFitToWidth(true);
@@ -78,7 +77,7 @@ public final class InspectorView extends ScrollPane {
 
     /** A section that keeps its controls as long as the labels stay, so that a selection in a value survives an update. */
     private final class SectionBox extends VBox {
-        private final Label title = new Label();
+        private final Label title = Parts.label("", "inspector-title");
         private final GridPane grid = new GridPane();
         private final List<CopyableText> values = new ArrayList<>();
         private List<String> labels = List.of();
@@ -86,8 +85,8 @@ public final class InspectorView extends ScrollPane {
 
         SectionBox() {
             getStyleClass().add("inspector-section");
-            title.getStyleClass().add("inspector-title");
             grid.getStyleClass().add("inspector-grid");
+            TabStops.join(grid);
             ColumnConstraints names = new ColumnConstraints();
             names.setMinWidth(Region.USE_PREF_SIZE);
             ColumnConstraints texts = new ColumnConstraints();
@@ -134,8 +133,7 @@ public final class InspectorView extends ScrollPane {
             grid.getChildren().clear();
             values.clear();
             for (Field field : section.fields()) {
-                Label name = new Label(field.label());
-                name.getStyleClass().add("field-name");
+                Label name = Parts.label(field.label(), "field-name");
                 name.setTooltip(new Tooltip(field.help()));
                 CopyableText value = new CopyableText("");
                 GridPane.setValignment(name, VPos.TOP);

@@ -59,9 +59,8 @@ public final class ConfigurationSubject implements Subject {
         all.setSelected(true);
         boolean isChoice = here.size() < everywhere.size();
         Parts.show(all, isChoice);
-        Label problem = new Label();
+        Label problem = Parts.label("", "obstacle");
         problem.setWrapText(true);
-        problem.getStyleClass().add("obstacle");
         Button plan = new Button(texts.get("value.plan"));
         plan.setId("configuration-plan");
         plan.setOnAction(event ->

@@ -108,12 +108,9 @@ public final class InvestigationView extends StackPane {
     }
 
     private Button button(String id, String icon, Runnable action) {
-        Button button = new Button("", new FontIcon(icon));
-        button.setId("result-" + id);
+        Button button = Parts.button("result-" + id, "", new FontIcon(icon), action);
         button.setAccessibleText(texts.get(id));
         Hint.explain(button, texts.get(id + ".help"));
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
         return button;
     }
 

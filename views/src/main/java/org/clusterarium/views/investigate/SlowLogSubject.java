@@ -18,6 +18,7 @@ import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowCommand.Arguments;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.key.KeyDetailsView;
 import org.clusterarium.views.key.KeyDetailsViewModel;
@@ -98,13 +99,11 @@ public final class SlowLogSubject implements Subject {
         String command = row.text("command");
         String advice = words.advice(command);
         if (!advice.isEmpty()) {
-            Label heading = new Label(texts.get("advice"));
-            heading.getStyleClass().add("strong");
+            Label heading = Parts.label(texts.get("advice"), "strong");
             parts.addAll(List.of(heading, new CopyableText(advice)));
         }
         keyOf(row).ifPresent(name -> {
-            Label heading = new Label(name);
-            heading.getStyleClass().add("page-column-title");
+            Label heading = Parts.label(name, "page-column-title");
             heading.setWrapText(true);
             parts.addAll(List.of(heading, details));
             KeyId chosen = new KeyId(name, 0);

@@ -11,6 +11,7 @@ import javafx.scene.layout.VBox;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -57,20 +58,16 @@ final class ElementRow extends VBox {
     }
 
     private Label name() {
-        Label name = new Label(element.name());
-        name.getStyleClass().add("muted");
+        Label name = Parts.label(element.name(), "muted");
         name.setWrapText(true);
         return name;
     }
 
     private Button button(String id, String icon, Runnable action) {
-        Button button = new Button("", new FontIcon(icon));
-        button.setId("key-" + id);
+        Button button = Parts.button("key-" + id, "", new FontIcon(icon), action);
         button.getStyleClass().addAll("flat", "icon-button");
-        button.setMinWidth(USE_PREF_SIZE);
         button.setAccessibleText(texts.get(id));
         Hint.explain(button, texts.get(id));
-        button.setOnAction(event -> action.run());
         return button;
     }
 

@@ -2,7 +2,6 @@ package org.clusterarium.views.key;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
@@ -23,6 +22,7 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.key.KeyDetailsViewModel.Shown;
 import org.clusterarium.views.page.CopyableText;
@@ -45,9 +45,7 @@ public final class KeyDetailsView extends VBox {
         words = new KeyWords(language);
         setId("key-details");
         getStyleClass().add("page-column-content");
-        getStylesheets()
-                .add(Objects.requireNonNull(KeyDetailsView.class.getResource("Key.css"))
-                        .toExternalForm());
+        Parts.style(this, KeyDetailsView.class, "Key.css");
         form.managedProperty().bind(Bindings.isNotEmpty(form.getChildren()));
         updates = Subscription.combine(
                 viewModel.shown().subscribe(this::show),
@@ -74,8 +72,7 @@ public final class KeyDetailsView extends VBox {
     }
 
     private static Label muted(String text) {
-        Label label = new Label(text);
-        label.getStyleClass().add("muted");
+        Label label = Parts.label(text, "muted");
         label.setWrapText(true);
         return label;
     }
@@ -155,11 +152,7 @@ public final class KeyDetailsView extends VBox {
     }
 
     private Button button(String id, Runnable action) {
-        Button button = new Button(texts.get(id));
-        button.setId("key-" + id);
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
-        return button;
+        return Parts.button("key-" + id, texts.get(id), action);
     }
 
     /** Lets the user type a text below the buttons. */
@@ -193,8 +186,7 @@ public final class KeyDetailsView extends VBox {
 
     private void addContent(Shown key, KeyDetails.Facts facts) {
         Optional<KeyContent> content = key.content();
-        Label heading = new Label(words.first(facts.type(), content.orElse(new KeyContent(List.of()))));
-        heading.getStyleClass().add("strong");
+        Label heading = Parts.label(words.first(facts.type(), content.orElse(new KeyContent(List.of()))), "strong");
         Hyperlink reveal = new Hyperlink(texts.get(content.isPresent() ? "hide" : "show"));
         reveal.setId("key-reveal");
         reveal.setOnAction(event -> {

@@ -2,7 +2,6 @@ package org.clusterarium.views.keyspace;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -96,20 +95,15 @@ public final class KeySpaceView extends StackPane {
         offer();
         page.tools(parts, PageView.gap(), hot.tools(), reading, cancel);
         getChildren().setAll(page);
-        getStylesheets()
-                .add(Objects.requireNonNull(KeySpaceView.class.getResource("Keyspace.css"))
-                        .toExternalForm());
+        Parts.style(this, KeySpaceView.class, "Keyspace.css");
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
         updates = Subscription.combine(
                 viewModel.state().subscribe(state -> show()), hotKeys.state().subscribe(state -> show()));
     }
 
     private Button button(String id, Runnable action) {
-        Button button = new Button(texts.get(id));
-        button.setId("keys-" + id);
+        Button button = Parts.button("keys-" + id, texts.get(id), action);
         Hint.explain(button, texts.get(id + ".help"));
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
         return button;
     }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.OptionalDouble;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -19,6 +18,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.metrics.TimeChart.Line;
 import org.clusterarium.views.theme.Palette;
@@ -56,9 +56,7 @@ public final class MetricsView extends StackPane {
         lag = new TimeChart(theme, messages.locale(), new ByteFormat(messages.locale()), ByteFormat.marks());
         legend = new ChartLegend(palette);
         getStyleClass().add("metrics");
-        getStylesheets()
-                .add(Objects.requireNonNull(MetricsView.class.getResource("Metrics.css"))
-                        .toExternalForm());
+        Parts.style(this, MetricsView.class, "Metrics.css");
         VBox busColumn = column("bus", busNow, bus);
         busColumn.getChildren().add(legend);
         HBox row = new HBox(column("ops", opsNow, ops), busColumn, column("lag", lagNow, lag));
@@ -80,18 +78,11 @@ public final class MetricsView extends StackPane {
     }
 
     private static Label figure() {
-        Label label = new Label();
-        label.getStyleClass().add("chart-figure");
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
+        return Parts.paragraph("", "chart-figure");
     }
 
     private VBox column(String key, Label figure, TimeChart chart) {
-        Label title = new Label(messages.get("chart." + key));
-        title.getStyleClass().add("chart-title");
-        title.setWrapText(true);
-        title.setMinHeight(USE_PREF_SIZE);
+        Label title = Parts.paragraph(messages.get("chart." + key), "chart-title");
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         HBox head = new HBox(title, gap, figure);

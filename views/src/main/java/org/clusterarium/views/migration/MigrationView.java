@@ -8,7 +8,6 @@ import static org.clusterarium.views.migration.PageParts.row;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -50,9 +49,7 @@ public final class MigrationView extends ScrollPane {
         parts = new PageParts(language);
         setId("migration");
         getStyleClass().add("migration");
-        getStylesheets()
-                .add(Objects.requireNonNull(MigrationView.class.getResource("Migration.css"))
-                        .toExternalForm());
+        Parts.style(this, MigrationView.class, "Migration.css");
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
         place.getStyleClass().addAll("migration-place", "whole-page");

@@ -60,9 +60,7 @@ public final class NodesView extends StackPane {
         this.viewModel = viewModel;
         this.texts = texts;
         Quantities quantities = new Quantities(texts.locale());
-        getStylesheets()
-                .add(Objects.requireNonNull(NodesView.class.getResource("Nodes.css"))
-                        .toExternalForm());
+        Parts.style(this, NodesView.class, "Nodes.css");
         table.setId("nodes-table");
         Spoken.name(table, texts.get("title"));
         table.getStyleClass().add("nodes-table");

@@ -2,7 +2,6 @@ package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -15,6 +14,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** Asks for the name of the deployment before something that could hurt. Esc leaves it. */
@@ -32,11 +32,8 @@ public final class ConfirmView extends StackPane {
         this.texts = texts;
         setId("operation-confirm");
         getStyleClass().add("operation-veil");
-        getStylesheets()
-                .add(Objects.requireNonNull(ConfirmView.class.getResource("Operation.css"))
-                        .toExternalForm());
-        Label title = new Label(texts.get("confirm.title"));
-        title.getStyleClass().add("operation-dialog-title");
+        Parts.style(this, ConfirmView.class, "Operation.css");
+        Label title = Parts.label(texts.get("confirm.title"), "operation-dialog-title");
         Dialogs.announce(this, title);
         question.setLabelFor(name);
         question.setWrapText(true);
@@ -88,9 +85,8 @@ public final class ConfirmView extends StackPane {
     }
 
     private static Label reason(String text) {
-        Label label = new Label(text);
+        Label label = Parts.label(text, "operation-dialog-reason");
         label.setWrapText(true);
-        label.getStyleClass().add("operation-dialog-reason");
         return label;
     }
 

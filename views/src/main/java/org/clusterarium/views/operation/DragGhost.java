@@ -1,7 +1,6 @@
 package org.clusterarium.views.operation;
 
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
@@ -29,8 +28,8 @@ public final class DragGhost extends Pane {
     private final MomentViewModel moment;
     private final Messages messages;
     private final VBox ghost = new VBox();
-    private final Label what = new Label();
-    private final Label why = new Label();
+    private final Label what = Parts.label("", "strong");
+    private final Label why = Parts.label("", "muted", "small");
     private final Subscription subscription;
 
     public DragGhost(DragViewModel model, MomentViewModel moment, Messages messages) {
@@ -39,13 +38,9 @@ public final class DragGhost extends Pane {
         this.messages = messages;
         setMouseTransparent(true);
         setPickOnBounds(false);
-        getStylesheets()
-                .add(Objects.requireNonNull(DragGhost.class.getResource("Operation.css"))
-                        .toExternalForm());
+        Parts.style(this, DragGhost.class, "Operation.css");
         ghost.setId("drag-ghost");
         ghost.getStyleClass().add("drag-ghost");
-        what.getStyleClass().add("strong");
-        why.getStyleClass().addAll("muted", "small");
         ghost.getChildren().setAll(what, why);
         getChildren().setAll(ghost);
         subscription = model.drag().subscribe(this::show);

@@ -2,13 +2,13 @@ package org.clusterarium.views.operation;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** A slider from a crawl to full speed, in steps that people think in. */
@@ -25,9 +25,7 @@ public final class PaceControl extends HBox {
     /** For other pages than those of operations. */
     public PaceControl(Locale language) {
         this(new OperationWords(Messages.of(PaceControl.class, "Operation", language), String::valueOf));
-        getStylesheets()
-                .add(Objects.requireNonNull(PaceControl.class.getResource("Operation.css"))
-                        .toExternalForm());
+        Parts.style(this, PaceControl.class, "Operation.css");
     }
 
     PaceControl(OperationWords words) {
@@ -40,8 +38,7 @@ public final class PaceControl extends HBox {
         slider.setSnapToTicks(true);
         slider.setAccessibleText(words.get("pace.title"));
         value.getStyleClass().addAll("muted", "small", "operation-pace-value");
-        Label title = new Label(words.get("pace.title"));
-        title.getStyleClass().addAll("muted", "small");
+        Label title = Parts.label(words.get("pace.title"), "muted", "small");
         title.setMinWidth(USE_PREF_SIZE);
         setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(title, slider, value);

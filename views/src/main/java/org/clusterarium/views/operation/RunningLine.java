@@ -9,6 +9,7 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -18,8 +19,8 @@ final class RunningLine extends HBox {
     private final OperationWords words;
     private final FontIcon icon = new FontIcon("mdi2c-circle-outline");
     private final ProgressBar bar = new ProgressBar(0);
-    private final Label figures = StripContext.label("", "operation-figure", "operation-line-figure");
-    private final Label status = StripContext.label("", "operation-status");
+    private final Label figures = Parts.label("", "operation-figure", "operation-line-figure");
+    private final Label status = Parts.label("", "operation-status");
     private final boolean move;
 
     RunningLine(StripContext context, Plan plan, PlanStep what) {
@@ -32,7 +33,7 @@ final class RunningLine extends HBox {
         getChildren().add(icon);
         if (what instanceof PlanStep.MoveSlots moved) {
             SlotMove pair = moved.move();
-            Label slots = StripContext.label(words.slots(pair.slots()), "muted");
+            Label slots = Parts.label(words.slots(pair.slots()), "muted");
             slots.setMinWidth(0);
             getChildren()
                     .addAll(

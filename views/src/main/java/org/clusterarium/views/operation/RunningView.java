@@ -10,7 +10,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
@@ -38,7 +37,7 @@ final class RunningView extends VBox {
     private final RunningOperationViewModel model;
     private final StripShape shape;
     private final Pill phase = new Pill("", Tone.INFO);
-    private final Label title = StripContext.label("", "operation-title");
+    private final Label title = Parts.label("", "operation-title");
     private final ProgressBar bar = new ProgressBar();
     private final FittingLabel figures = new FittingLabel("operation-summary");
     private final PaceControl pace;
@@ -293,9 +292,7 @@ final class RunningView extends VBox {
     static HBox note(Tone tone, String icon, String strong, String text) {
         VBox texts = new VBox();
         for (String line : List.of(strong, text)) {
-            Label label = StripContext.label(line, line.equals(strong) ? "strong" : "operation-note-text");
-            label.setWrapText(true);
-            label.setMinHeight(Region.USE_PREF_SIZE);
+            Label label = Parts.paragraph(line, line.equals(strong) ? "strong" : "operation-note-text");
             if (!line.isEmpty()) {
                 texts.getChildren().add(label);
             }

@@ -17,6 +17,7 @@ import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.preview.PlanPreview.MovePreview;
 import org.clusterarium.views.control.DetailsScroll;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
@@ -61,7 +62,7 @@ final class StagedBody {
     }
 
     private Label title(String key) {
-        return StripContext.label(words.get(key), "section-title");
+        return Parts.label(words.get(key), "section-title");
     }
 
     private Region section(String title, Region content, String id) {
@@ -93,7 +94,7 @@ final class StagedBody {
     }
 
     private static Label figure(String text) {
-        Label label = StripContext.label(text, "operation-figure");
+        Label label = Parts.label(text, "operation-figure");
         label.setMinWidth(Region.USE_PREF_SIZE);
         GridPane.setHalignment(label, HPos.RIGHT);
         return label;
@@ -132,7 +133,7 @@ final class StagedBody {
         }
         if (steps.size() > MOST_LINES) {
             String more = words.get("staged.more", words.count(steps.size() - MOST_LINES));
-            grid.add(StripContext.label(more, "muted"), 0, row, 8, 1);
+            grid.add(Parts.label(more, "muted"), 0, row, 8, 1);
         }
         return grid;
     }
@@ -156,9 +157,7 @@ final class StagedBody {
     private Label slots(SlotMove move) {
         String listed = words.slots(move.slots());
         String all = words.slots(move.slots(), MOST_LINES);
-        Label slots = StripContext.label(listed, "operation-slots");
-        slots.setWrapText(true);
-        slots.setMinHeight(Region.USE_PREF_SIZE);
+        Label slots = Parts.paragraph(listed, "operation-slots");
         if (!all.equals(listed)) {
             Tooltip tooltip = new Tooltip(all);
             tooltip.setWrapText(true);
@@ -170,7 +169,7 @@ final class StagedBody {
     }
 
     private void addStep(GridPane grid, int row, StagedPlan plan, PlanStep step) {
-        Label label = StripContext.label(words.step(step), isWaiting(step) ? "muted" : "operation-step");
+        Label label = Parts.label(words.step(step), isWaiting(step) ? "muted" : "operation-step");
         label.setWrapText(true);
         grid.add(label, 0, row, 7, 1);
         if (step instanceof PlanStep.Replicate replicate && plan.draft().isPresent()) {
@@ -198,9 +197,7 @@ final class StagedBody {
         box.getStyleClass().add("plan-list");
         for (PlanStaleness.Difference difference : plan.staleness().differences()) {
             Pill pill = new Pill(words.get("staged.stale"), difference.blocking() ? Tone.DANGER : Tone.WARN);
-            Label text = StripContext.label(words.reason(difference.reason()));
-            text.setWrapText(true);
-            text.setMinHeight(Region.USE_PREF_SIZE);
+            Label text = Parts.paragraph(words.reason(difference.reason()));
             HBox.setHgrow(text, Priority.ALWAYS);
             HBox line = new HBox(pill, text);
             line.getStyleClass().add("plan-line");

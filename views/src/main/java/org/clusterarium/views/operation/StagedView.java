@@ -104,7 +104,7 @@ final class StagedView extends VBox {
     private HBox lookingLine() {
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.getStyleClass().add("operation-wheel");
-        looked = StripContext.label("", "operation-title");
+        looked = Parts.label("", "operation-title");
         tell(model.staged().counts().get());
         HBox line = StripContext.row(
                 wheel, looked, StripContext.gap(), context.button("staged.stop", "", model.staged()::stopLooking));
@@ -114,7 +114,7 @@ final class StagedView extends VBox {
 
     private List<Node> header(StagedPlan plan, boolean looking) {
         String kind = words.get("kind." + plan.plan().kind().name().toLowerCase(Locale.ROOT));
-        Label title = StripContext.label(words.get("staged.title", kind), "operation-title");
+        Label title = Parts.label(words.get("staged.title", kind), "operation-title");
         title.setMinWidth(USE_PREF_SIZE);
         summarize();
         Button undo = context.icon("staged.undo", "mdi2u-undo-variant", model.staged()::undo);

@@ -115,12 +115,6 @@ public record StripContext(
         return gap;
     }
 
-    static Label label(String text, String... styles) {
-        Label label = new Label(text);
-        label.getStyleClass().addAll(styles);
-        return label;
-    }
-
     /** The name of a node with its sign. */
     static final class NodeTag extends HBox {
         NodeTag(String name, int shard, boolean master) {

@@ -5,6 +5,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
+import org.clusterarium.views.control.Parts;
 
 /** Names and values below each other; values can be selected and copied. */
 public final class Fields extends GridPane {
@@ -18,8 +19,7 @@ public final class Fields extends GridPane {
     }
 
     public void add(String name, String value) {
-        Label label = new Label(name);
-        label.getStyleClass().add("muted");
+        Label label = Parts.label(name, "muted");
         GridPane.setValignment(label, VPos.TOP);
         CopyableText text = new CopyableText(value);
 

@@ -2,7 +2,7 @@ package org.clusterarium.views.page;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -25,9 +25,12 @@ import org.kordamp.ikonli.javafx.FontIcon;
  * left. Details of what the user has chosen stand in a column at the right, which the cross or Esc closes.
  */
 public final class PageView extends HBox {
+    private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+    private static final double NARROW_BELOW_EM = 54;
+
     private final Messages texts;
-    private final Label answer = new Label();
-    private final Label detail = new Label();
+    private final Label answer = Parts.paragraph("", "page-answer");
+    private final Label detail = Parts.paragraph("", "page-detail");
     private final VBox notes = new VBox();
     private final HBox tools = new HBox();
     private final VBox main = new VBox();
@@ -38,24 +41,21 @@ public final class PageView extends HBox {
     public PageView(Node body, Locale language) {
         texts = Messages.of(PageView.class, "Page", language);
         getStyleClass().add("page");
-        getStylesheets()
-                .add(Objects.requireNonNull(PageView.class.getResource("Page.css"))
-                        .toExternalForm());
-        answer.getStyleClass().add("page-answer");
+        Parts.style(this, PageView.class, "Page.css");
         answer.setId("page-answer");
-        detail.getStyleClass().add("page-detail");
         notes.getStyleClass().add("page-notes");
         tools.getStyleClass().add("page-tools");
-        List.of(answer, detail).forEach(line -> {
-            line.setWrapText(true);
-            line.setMinHeight(USE_PREF_SIZE);
-        });
         main.getStyleClass().add("page-main");
         main.getChildren().setAll(answer, detail, notes, tools, body);
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox.setHgrow(main, Priority.ALWAYS);
         main.setMinWidth(0);
         column.getStyleClass().addAll("panel", "page-column");
+        // with large text, the column leaves the greater part to the page
+        Runnable fit = () -> column.pseudoClassStateChanged(
+                NARROW, getWidth() < NARROW_BELOW_EM * detail.getFont().getSize());
+        widthProperty().subscribe(fit);
+        detail.fontProperty().subscribe(fit);
         getChildren().setAll(main);
         Parts.show(notes, false);
         Parts.show(tools, false);
@@ -99,10 +99,7 @@ public final class PageView extends HBox {
 
     /** Opens the column at the right, or changes what it shows. It can be scrolled. */
     public void showDetails(String title, Node content) {
-        Label name = new Label(title);
-        name.getStyleClass().add("page-column-title");
-        name.setWrapText(true);
-        name.setMinHeight(USE_PREF_SIZE);
+        Label name = Parts.paragraph(title, "page-column-title");
         name.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(name, Priority.ALWAYS);
         Button close = new Button("", new FontIcon("mdi2c-close"));

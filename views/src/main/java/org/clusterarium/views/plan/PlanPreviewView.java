@@ -3,7 +3,6 @@ package org.clusterarium.views.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import javafx.geometry.Pos;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
@@ -16,6 +15,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.ShardStyle;
@@ -37,9 +37,7 @@ public final class PlanPreviewView extends VBox {
         texts = Messages.of(PlanWords.class, "Plan", language);
         quantities = new Quantities(language);
         getStyleClass().add("plan-preview");
-        getStylesheets()
-                .add(Objects.requireNonNull(PlanPreviewView.class.getResource("Plan.css"))
-                        .toExternalForm());
+        Parts.style(this, PlanPreviewView.class, "Plan.css");
     }
 
     /** Shows a plan. */
@@ -59,19 +57,15 @@ public final class PlanPreviewView extends VBox {
     }
 
     private Label section(String key) {
-        Label title = new Label(texts.get(key));
-        title.getStyleClass().add("section-title");
-        return title;
+        return Parts.label(texts.get(key), "section-title");
     }
 
     private static Node figures(PlanStory story) {
         FlowPane row = new FlowPane();
         row.getStyleClass().add("plan-figures");
         for (PlanStory.Figure figure : story.figures()) {
-            Label value = new Label(figure.value());
-            value.getStyleClass().add("plan-figure");
-            Label unit = new Label(figure.unit());
-            unit.getStyleClass().add("muted");
+            Label value = Parts.label(figure.value(), "plan-figure");
+            Label unit = Parts.label(figure.unit(), "muted");
             HBox both = new HBox(value, unit);
             both.getStyleClass().add("plan-figure-box");
             row.getChildren().add(both);
@@ -82,7 +76,7 @@ public final class PlanPreviewView extends VBox {
     /** The risks alone, for a place that shows the rest in its own way. */
     public Node warnings(PlanStory story) {
         if (story.warnings().isEmpty()) {
-            return wrapping(texts.get(story.keysSeen() ? "noRisks" : "noRisksYet"));
+            return Parts.paragraph(texts.get(story.keysSeen() ? "noRisks" : "noRisksYet"));
         }
         GridPane grid = new GridPane();
         grid.getStyleClass().add("plan-warnings");
@@ -98,7 +92,7 @@ public final class PlanPreviewView extends VBox {
             level.setMaxWidth(Double.MAX_VALUE);
             level.setAlignment(Pos.CENTER);
             GridPane.setValignment(level, VPos.TOP);
-            Label text = wrapping(warning.text());
+            Label text = Parts.paragraph(warning.text());
             GridPane.setHgrow(text, Priority.ALWAYS);
             grid.addRow(row++, level, text);
         }
@@ -130,7 +124,7 @@ public final class PlanPreviewView extends VBox {
             name.getStyleClass().add(node.changed() ? "strong" : "muted");
             SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, most), node.shard());
             GridPane.setHgrow(bar, Priority.ALWAYS);
-            Label change = wrapping(node.change());
+            Label change = Parts.paragraph(node.change());
             if (!node.changed()) {
                 change.getStyleClass().add("muted");
             }
@@ -168,9 +162,8 @@ public final class PlanPreviewView extends VBox {
         list.getStyleClass().add("plan-list");
         int number = 1;
         for (PlanStory.Step step : steps.stream().limit(MOST_STEPS).toList()) {
-            Label count = new Label(number++ + ".");
-            count.getStyleClass().add("plan-number");
-            VBox told = new VBox(wrapping(step.text()));
+            Label count = Parts.label(number++ + ".", "plan-number");
+            VBox told = new VBox(Parts.paragraph(step.text()));
             step.why().ifPresent(why -> told.getChildren().add(reason(why)));
             list.getChildren().add(line(count, told));
         }
@@ -182,9 +175,7 @@ public final class PlanPreviewView extends VBox {
 
     /** Why slots move, below what is moved. */
     public static Label reason(String why) {
-        Label label = wrapping(why);
-        label.getStyleClass().addAll("muted", "small");
-        return label;
+        return Parts.paragraph(why, "muted", "small");
     }
 
     private static HBox line(Label first, Node text) {
@@ -196,17 +187,8 @@ public final class PlanPreviewView extends VBox {
         return line;
     }
 
-    private static Label wrapping(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
-    }
-
     private static Label muted(String text) {
-        Label label = new Label(text);
-        label.getStyleClass().add("muted");
-        return label;
+        return Parts.label(text, "muted");
     }
 
     /** A share of the slots before (thin, above) and after (wide, below), on one scale for all bars of a plan. */

@@ -2,7 +2,6 @@ package org.clusterarium.views.sentinel;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -32,16 +31,14 @@ public final class SentinelView extends VBox {
     private final Messages texts;
     private final ScrollPane scroll = new ScrollPane();
     private final VBox cards = new VBox();
-    private final Label problem = wrapped("");
+    private final Label problem = Parts.paragraph("");
     private final Subscription updates;
 
     public SentinelView(SentinelViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
         setId("sentinels");
-        getStylesheets()
-                .add(Objects.requireNonNull(SentinelView.class.getResource("Sentinel.css"))
-                        .toExternalForm());
+        Parts.style(this, SentinelView.class, "Sentinel.css");
         cards.getStyleClass().add("sentinel-cards");
         problem.getStyleClass().add("obstacle");
         problem.setId("sentinel-problem");
@@ -74,8 +71,7 @@ public final class SentinelView extends VBox {
 
     private VBox card(MasterCard master) {
         Pill name = new Pill(master.name(), master.tone());
-        Label verdict = wrapped(master.verdict());
-        verdict.getStyleClass().add("sentinel-verdict");
+        Label verdict = Parts.paragraph(master.verdict(), "sentinel-verdict");
         Pill.setTone(verdict, master.tone());
         HBox.setHgrow(verdict, Priority.ALWAYS);
         HBox head = new HBox(name, verdict);
@@ -88,8 +84,7 @@ public final class SentinelView extends VBox {
         actions.getStyleClass().add("sentinel-actions");
         VBox card = new VBox(head, matrix(master.rows()));
         master.replicas().forEach(replica -> {
-            Label line = wrapped(replica);
-            line.getStyleClass().add("small");
+            Label line = Parts.paragraph(replica, "small");
             card.getChildren().add(line);
         });
         card.getChildren().add(actions);
@@ -101,12 +96,9 @@ public final class SentinelView extends VBox {
     }
 
     private Button button(String key, String icon, Runnable action) {
-        Button button = new Button(texts.get("action." + key), new FontIcon(icon));
-        button.setId("sentinel-" + key);
+        Button button = Parts.button("sentinel-" + key, texts.get("action." + key), new FontIcon(icon), action);
         button.getStyleClass().add("compact");
-        button.setMinWidth(USE_PREF_SIZE);
         Hint.explain(button, texts.get("action." + key + ".help"));
-        button.setOnAction(event -> action.run());
         return button;
     }
 
@@ -133,9 +125,8 @@ public final class SentinelView extends VBox {
     }
 
     private Label heading(String column) {
-        Label label = new Label(texts.get("column." + column));
+        Label label = Parts.label(texts.get("column." + column), "muted", "small");
         label.setMinWidth(USE_PREF_SIZE);
-        label.getStyleClass().addAll("muted", "small");
         Hint.explain(label, texts.get("column." + column + ".help"));
         return label;
     }
@@ -148,13 +139,6 @@ public final class SentinelView extends VBox {
             label.setGraphic(new FontIcon("mdi2a-alert"));
             label.getStyleClass().add("sentinel-odd");
         }
-        return label;
-    }
-
-    private static Label wrapped(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
         return label;
     }
 }

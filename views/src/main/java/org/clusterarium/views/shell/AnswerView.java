@@ -38,7 +38,7 @@ final class AnswerView extends HBox {
     private final HealthWords words;
     private final MenuButton state = new MenuButton();
     private final StackPane sign = new StackPane();
-    private final Label answer = new Label();
+    private final Label answer = Parts.paragraph("", "page-answer");
     private final MomentView next;
     private final FleetViewModel fleet;
     private final Subscription updates;
@@ -61,9 +61,6 @@ final class AnswerView extends HBox {
         // a menu without items does not open
         state.getItems().setAll(new MenuItem());
         answer.setId("health-reason");
-        answer.getStyleClass().add("page-answer");
-        answer.setWrapText(true);
-        answer.setMinHeight(USE_PREF_SIZE);
         VBox words = new VBox(state, answer, next);
         HBox.setHgrow(words, Priority.ALWAYS);
         getChildren().setAll(sign, words);

@@ -19,6 +19,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,7 @@ final class CommandPaletteView extends StackPane {
         list.addEventFilter(KeyEvent.ANY, this::typeOn);
         list.setId("palette-list");
         list.setFocusTraversable(false);
-        Label none = new Label(messages.get("palette.nothing"));
-        none.getStyleClass().add("muted");
+        Label none = Parts.label(messages.get("palette.nothing"), "muted");
         list.setPlaceholder(none);
         list.setCellFactory(view -> new ActionCell());
         VBox box = new VBox(field, list);
@@ -135,20 +135,16 @@ final class CommandPaletteView extends StackPane {
     private final class ActionCell extends ListCell<WindowAction> {
         private static final PseudoClass IMPOSSIBLE = PseudoClass.getPseudoClass("impossible");
 
-        private final Label name = new Label();
-        private final Label key = new Label();
+        private final Label name = Parts.label("", "palette-name");
+        private final Label key = Parts.paragraph("", "palette-key");
         private final HBox line;
 
         ActionCell() {
-            name.getStyleClass().add("palette-name");
             name.setMinWidth(USE_PREF_SIZE);
-            key.getStyleClass().add("palette-key");
             // a long reason goes on in the next line
-            key.setWrapText(true);
             key.setAlignment(Pos.CENTER_RIGHT);
             key.setTextAlignment(TextAlignment.RIGHT);
             key.setMaxWidth(Double.MAX_VALUE);
-            key.setMinHeight(USE_PREF_SIZE);
             HBox.setHgrow(key, Priority.ALWAYS);
             setPrefWidth(0);
             line = new HBox(name, key);

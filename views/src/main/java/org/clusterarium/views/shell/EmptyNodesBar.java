@@ -27,11 +27,8 @@ final class EmptyNodesBar extends HBox {
         text.setMinWidth(0);
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        Button button = new Button(messages.get("emptyNodes.create"));
-        button.setId("empty-nodes-create");
+        Button button = Parts.button("empty-nodes-create", messages.get("emptyNodes.create"), create);
         button.getStyleClass().addAll("accent", "compact");
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> create.run());
         getChildren().setAll(text, gap, button);
         subscription = Subscription.combine(
                 window.moment().snapshot().subscribe(snapshot -> update()),

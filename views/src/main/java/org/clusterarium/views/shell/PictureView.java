@@ -134,6 +134,8 @@ final class PictureView extends StackPane {
         SplitPane.setResizableWithParent(left, false);
         VBox.setVgrow(all, Priority.ALWAYS);
         answer = new AnswerView(window, sentence, messages);
+        // the page may scroll sideways, but its answer is read without that
+        answer.maxWidthProperty().bind(widthProperty());
         sheet = new VBox(all);
         RoomyPane room = new RoomyPane(window, sheet);
         subscriptions.add(room::dispose);

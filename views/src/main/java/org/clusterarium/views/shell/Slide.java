@@ -1,7 +1,6 @@
 package org.clusterarium.views.shell;
 
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.Scene;
@@ -10,6 +9,7 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Theme;
@@ -40,9 +40,7 @@ public final class Slide {
         BorderPane page = new BorderPane(picture, null, null, foot, null);
         page.getStyleClass().addAll("window-content", "window-page");
         page.pseudoClassStateChanged(PseudoClass.getPseudoClass("presented"), true);
-        page.getStylesheets()
-                .add(Objects.requireNonNull(Slide.class.getResource("Shell.css"))
-                        .toExternalForm());
+        Parts.style(page, Slide.class, "Shell.css");
         scene = new Scene(new StackPane(page), WIDTH, HEIGHT);
         theme.applyTo(scene);
         scene.getStylesheets().add(WindowView.zoomSheet(WindowViewModel.PRESENTED_ZOOM_PERCENT / 100.0));

@@ -9,6 +9,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** What a window without a deployment offers: connect to servers, start a lab, open a lesson. */
@@ -38,8 +39,7 @@ final class StartView extends StackPane {
     }
 
     private void show() {
-        Label title = new Label(messages.get("start.title"));
-        title.getStyleClass().add("state-title");
+        Label title = Parts.label(messages.get("start.title"), "state-title");
         VBox card = new VBox(title);
         card.getStyleClass().add("state-card");
         window.connections().get().ifPresent(known -> {
@@ -63,10 +63,7 @@ final class StartView extends StackPane {
     private void add(VBox card, String name, ButtonBase button, Runnable run) {
         button.setText(messages.get("start." + name));
         button.setId("start-" + name);
-        Label help = new Label(messages.get("start." + name + ".help"));
-        help.setWrapText(true);
-        help.setMinHeight(USE_PREF_SIZE);
-        help.getStyleClass().add("state-text");
+        Label help = Parts.paragraph(messages.get("start." + name + ".help"), "state-text");
         card.getChildren().addAll(wide(button, run), help);
     }
 

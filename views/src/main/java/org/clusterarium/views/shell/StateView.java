@@ -8,6 +8,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -87,17 +88,11 @@ final class StateView extends StackPane {
     }
 
     private Label heading(String key) {
-        Label label = new Label(messages.get(key));
-        label.getStyleClass().add("section-title");
-        return label;
+        return Parts.label(messages.get(key), "section-title");
     }
 
     private static Label paragraph(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        label.getStyleClass().add("state-text");
-        return label;
+        return Parts.paragraph(text, "state-text");
     }
 
     private static HBox buttons(Node... buttons) {

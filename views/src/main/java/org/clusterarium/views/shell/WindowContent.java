@@ -3,7 +3,6 @@ package org.clusterarium.views.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -57,9 +56,7 @@ final class WindowContent extends StackPane {
         Locale language = window.language().get();
         messages = Messages.of(WindowView.class, "Shell", language);
         window.lesson().speak(language);
-        getStylesheets()
-                .add(Objects.requireNonNull(WindowView.class.getResource("Shell.css"))
-                        .toExternalForm());
+        Parts.style(this, WindowView.class, "Shell.css");
         FaultWords faults = new FaultWords(language);
         lab = new LabControl(
                 window.moment(), window.windowThread(), (fault, reason) -> tellFailure(faults.of(fault), reason));

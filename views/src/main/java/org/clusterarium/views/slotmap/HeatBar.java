@@ -25,7 +25,7 @@ final class HeatBar extends HBox {
     private final HeatWords words;
     private final ToggleButton pause = new ToggleButton("", new FontIcon("mdi2p-pause"));
     private final HBox scale = new HBox();
-    private final Label note = new Label();
+    private final Label note = Parts.label("", "muted", "small");
     private HeatScale shown = HeatScale.EMPTY;
 
     HeatBar(HeatViewModel viewModel, Messages messages) {
@@ -41,7 +41,6 @@ final class HeatBar extends HBox {
         pause.selectedProperty().bindBidirectional(viewModel.paused());
         scale.getStyleClass().add("heat-scale");
         scale.setId("heat-scale");
-        note.getStyleClass().addAll("muted", "small");
         note.setId("heat-note");
         getChildren().addAll(chooser(), pause, scale, note);
         update();

@@ -18,6 +18,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -34,7 +35,7 @@ final class OwnerLegend extends Pane {
     private final SlotMapViewModel viewModel;
     private final Messages messages;
     private final Quantities quantities;
-    private final Label more = new Label();
+    private final Label more = Parts.label("", "muted", "small");
     private Optional<DragViewModel> drag = Optional.empty();
     private Function<NodeId, Optional<ContextMenu>> menu = node -> Optional.empty();
     private Supplier<List<SlotMove>> moves = List::of;
@@ -49,7 +50,6 @@ final class OwnerLegend extends Pane {
         this.viewModel = viewModel;
         this.messages = messages;
         quantities = new Quantities(messages.locale());
-        more.getStyleClass().addAll("muted", "small");
         getStyleClass().add("owner-legend");
     }
 

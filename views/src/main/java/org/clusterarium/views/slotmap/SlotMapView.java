@@ -3,7 +3,6 @@ package org.clusterarium.views.slotmap;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -104,9 +103,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         panel.addAfterTitle(coverage);
         panel.addAtEnd(readout, keyField);
         getChildren().add(panel);
-        getStylesheets()
-                .add(Objects.requireNonNull(SlotMapView.class.getResource("SlotMap.css"))
-                        .toExternalForm());
+        Parts.style(this, SlotMapView.class, "SlotMap.css");
         setMinSize(200, 90);
         // with more, the panel would be cut off at its lower edge where there is just room for the legend
         canvas.setMinHeight(24);

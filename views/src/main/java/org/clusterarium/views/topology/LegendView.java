@@ -8,6 +8,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.words.Messages;
 
 /** The legend of the bus messages, which is also their filter: one toggle per kind. */
@@ -17,6 +18,7 @@ final class LegendView extends HBox {
     LegendView(TopologyViewModel viewModel, Messages messages) {
         getStyleClass().add("legend");
         setMinWidth(USE_PREF_SIZE);
+        TabStops.join(this);
         for (MessageKind kind : MessageKind.values()) {
             ToggleButton toggle = toggle(kind, messages);
             toggle.setSelected(!viewModel.hidden().contains(kind));

@@ -42,8 +42,8 @@ final class ForecastView extends VBox {
     private final HBox progressRow = new HBox();
     private final VBox answer = new VBox();
     private final GridPane answers = new GridPane();
-    private final Label problem = new Label();
-    private final Label outdated = new Label();
+    private final Label problem = Parts.paragraph("", "obstacle");
+    private final Label outdated = Parts.paragraph("", "forecast-outdated");
     private final List<Subscription> subscriptions = new ArrayList<>();
 
     ForecastView(ForecastViewModel viewModel, Messages texts) {
@@ -55,15 +55,11 @@ final class ForecastView extends VBox {
         Hint.explain(bars, texts.get("bars.help"));
         setId("forecast");
         getStyleClass().add("forecast");
-        Label title = new Label(texts.get("title").toUpperCase(texts.locale()));
-        title.getStyleClass().add("section-title");
-        wrapped(problem).getStyleClass().add("obstacle");
+        Label title = Parts.label(texts.get("title").toUpperCase(texts.locale()), "section-title");
         problem.setId("forecast-problem");
         answers.getStyleClass().add("forecast-answers");
         answer.getStyleClass().add("forecast-answer");
         outdated.setText(texts.get("outdated"));
-        outdated.getStyleClass().add("forecast-outdated");
-        wrapped(outdated);
         subscriptions.add(viewModel.isOutdated().subscribe(is -> Parts.show(outdated, is)));
         fillProgress();
         getChildren().setAll(palette, title, timeoutRow(), cut(), buttons(), progressRow, problem, answer, answers);
@@ -139,12 +135,9 @@ final class ForecastView extends VBox {
     }
 
     private Button button(String name, Runnable action) {
-        Button button = new Button(texts.get(name));
-        button.setId("forecast-" + name);
+        Button button = Parts.button("forecast-" + name, texts.get(name), action);
         button.getStyleClass().add("compact");
-        button.setMinWidth(USE_PREF_SIZE);
         Hint.explain(button, texts.get(name + ".help"));
-        button.setOnAction(event -> action.run());
         return button;
     }
 
@@ -173,21 +166,18 @@ final class ForecastView extends VBox {
         answer.getChildren().clear();
         Parts.show(answer, shown.isPresent());
         shown.ifPresent(known -> {
-            Label question = wrapped(new Label(known.title()));
-            question.getStyleClass().addAll("muted", "small");
-            Label sentence = wrapped(new Label(viewModel.sentence(known)));
+            Label question = Parts.paragraph(known.title(), "muted", "small");
+            Label sentence = Parts.paragraph(viewModel.sentence(known));
             sentence.setId("forecast-sentence");
             sentence.getStyleClass().add("whatif-verdict");
             bars.show(known.histogram());
             bars.setOnBar(bar -> viewModel.watch(known, bar));
             answer.getChildren().addAll(question, outdated, sentence, bars);
             viewModel.details(known).forEach(line -> {
-                Label detail = wrapped(new Label(line));
-                detail.getStyleClass().add("small");
+                Label detail = Parts.paragraph(line, "small");
                 answer.getChildren().add(detail);
             });
-            Label assumptions = wrapped(new Label(viewModel.assumptions(known)));
-            assumptions.getStyleClass().addAll("muted", "small");
+            Label assumptions = Parts.paragraph(viewModel.assumptions(known), "muted", "small");
             answer.getChildren().add(assumptions);
         });
     }
@@ -206,11 +196,5 @@ final class ForecastView extends VBox {
             brief.setMinWidth(USE_PREF_SIZE);
             answers.addRow(i, title, brief);
         }
-    }
-
-    private static Label wrapped(Label label) {
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
     }
 }

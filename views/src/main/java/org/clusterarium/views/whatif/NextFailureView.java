@@ -4,6 +4,7 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.words.Messages;
 
@@ -44,13 +45,11 @@ public final class NextFailureView extends GridPane {
         }
         shown = worst;
         getChildren().clear();
-        Label title = new Label(texts.get("next"));
-        title.getStyleClass().add("panel-title");
+        Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
-            Label name = new Label(host.name());
+            Label name = Parts.label(host.name(), "strong");
             name.setMinWidth(USE_PREF_SIZE);
-            name.getStyleClass().add("strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(host.alone(), viewModel.hasSlots().get());
             addRow(getRowCount(), name, damage);

@@ -3,7 +3,6 @@ package org.clusterarium.views.whatif;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import javafx.scene.Node;
@@ -21,6 +20,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.whatif.Outlook.NodeChoice;
 import org.clusterarium.views.words.Messages;
@@ -32,7 +32,7 @@ public final class WhatIfView extends VBox {
     private final VBox hosts = new VBox();
     private final VBox forecast = new VBox();
     private final CheckBox coverage = new CheckBox("cluster-require-full-coverage");
-    private final Label knowledge = new Label();
+    private final Label knowledge = Parts.paragraph("", "muted", "small");
     private final Map<String, ToggleButton> hostToggles = new TreeMap<>();
     private final Map<NodeId, ToggleButton> nodeToggles = new TreeMap<>();
     private final Map<String, DamageLabel> hostMarks = new TreeMap<>();
@@ -46,16 +46,13 @@ public final class WhatIfView extends VBox {
         this.texts = texts;
         setId("whatif");
         getStyleClass().add("whatif");
-        getStylesheets()
-                .add(Objects.requireNonNull(WhatIfView.class.getResource("WhatIf.css"))
-                        .toExternalForm());
+        Parts.style(this, WhatIfView.class, "WhatIf.css");
         Button clear = new Button(texts.get("clear"));
         clear.setId("whatif-clear");
         clear.getStyleClass().add("compact");
         clear.setMinWidth(USE_PREF_SIZE);
         clear.setOnAction(event -> viewModel.clear());
-        Label intro = wrapped(new Label(texts.get("intro")));
-        intro.getStyleClass().addAll("muted", "small");
+        Label intro = Parts.paragraph(texts.get("intro"), "muted", "small");
         intro.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(intro, Priority.ALWAYS);
         HBox head = new HBox(intro, clear);
@@ -71,8 +68,8 @@ public final class WhatIfView extends VBox {
         coverage.setId("whatif-coverage");
         coverage.setMnemonicParsing(false);
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
-        wrapped(knowledge).getStyleClass().addAll("muted", "small");
         duration = new ForecastView(durations, Messages.of(ForecastView.class, "Forecast", texts.locale()));
+        TabStops.join(hosts);
         getChildren().setAll(head, hosts, answers, duration, forecast, coverage, knowledge);
         updates = Subscription.combine(
                 viewModel.choices().subscribe(this::showHosts),
@@ -175,7 +172,7 @@ public final class WhatIfView extends VBox {
         forecast.getChildren().clear();
         Pill.setTone(
                 forecast, outlook.map(made -> DamageLabel.tone(made.damage())).orElse(Tone.MUTED));
-        Label headline = wrapped(new Label(outlook.map(Outlook::headline).orElse(texts.get("choose"))));
+        Label headline = Parts.paragraph(outlook.map(Outlook::headline).orElse(texts.get("choose")));
         headline.setId("whatif-verdict");
         forecast.getChildren().add(headline);
         outlook.ifPresent(made -> {
@@ -190,8 +187,7 @@ public final class WhatIfView extends VBox {
         Label icon = new Label("", DamageLabel.icon(line.damage()));
         Pill.setTone(icon, DamageLabel.tone(line.damage()));
         icon.setMinWidth(USE_PREF_SIZE);
-        Label text = wrapped(new Label(line.text()));
-        text.getStyleClass().add("small");
+        Label text = Parts.paragraph(line.text(), "small");
         HBox row = new HBox(icon, text);
         row.setMinHeight(USE_PREF_SIZE);
         row.getStyleClass().add("whatif-line");
@@ -201,11 +197,5 @@ public final class WhatIfView extends VBox {
     private void showKnowledge(WhatIfViewModel.Knowledge how) {
         coverage.setSelected(viewModel.requiresFullCoverage());
         knowledge.setText(texts.get("coverage." + how.name()));
-    }
-
-    private static Label wrapped(Label label) {
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
     }
 }

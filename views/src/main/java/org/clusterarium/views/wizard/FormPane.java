@@ -47,19 +47,15 @@ public final class FormPane extends VBox {
 
     /** Adds a control with its name above it and the place for what is wrong below it. */
     public <N extends Node> N add(String name, N control) {
-        Label label = new Label(texts.get("field." + name));
+        Label label = Parts.label(texts.get("field." + name), "wizard-label");
         label.setLabelFor(control);
-        label.getStyleClass().add("wizard-label");
         return put(name, control, label, control);
     }
 
     private <N extends Node> N put(String name, N control, Node... above) {
         control.setId(id(name));
-        Label problem = new Label();
+        Label problem = Parts.paragraph("", "wizard-problem");
         problem.setId(id(name) + "-problem");
-        problem.setWrapText(true);
-        problem.setMinHeight(USE_PREF_SIZE);
-        problem.getStyleClass().add("wizard-problem");
         Parts.show(problem, false);
         problems.put(name, problem);
         controls.put(name, control);
@@ -161,10 +157,7 @@ public final class FormPane extends VBox {
 
     /** A sentence between the fields; hidden while it is empty. */
     public Label note(String key) {
-        Label note = new Label(texts.get(key));
-        note.setWrapText(true);
-        note.setMinHeight(USE_PREF_SIZE);
-        note.getStyleClass().add("wizard-note");
+        Label note = Parts.paragraph(texts.get(key), "wizard-note");
         Parts.show(note, !note.getText().isEmpty());
         return note;
     }

@@ -6,17 +6,17 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 
 /** A node in one line: its sign, its name, and what matters about it here. */
 public final class NodeLabel extends HBox {
     private final NodeGlyph glyph = new NodeGlyph();
-    private final Label name = new Label();
+    private final Label name = Parts.label("", "strong");
     private final FittingLabel detail = new FittingLabel("wizard-detail");
 
     public NodeLabel() {
         getStyleClass().add("wizard-node");
         name.setMinWidth(USE_PREF_SIZE);
-        name.getStyleClass().add("strong");
         HBox.setHgrow(detail, Priority.ALWAYS);
         getChildren().setAll(glyph, name, detail);
     }

@@ -3,7 +3,6 @@ package org.clusterarium.views.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import javafx.animation.PauseTransition;
@@ -44,12 +43,12 @@ public final class WizardView extends StackPane {
     private final WizardViewModel viewModel;
     private final BiFunction<WizardRequest, Integer, FormPane> forms;
     private final Messages texts;
-    private final Label title = new Label();
-    private final Label intro = new Label();
-    private final Label pageCount = new Label();
+    private final Label title = Parts.label("", "dialog-title");
+    private final Label intro = Parts.paragraph("", "wizard-intro");
+    private final Label pageCount = Parts.label("", "muted");
     private final StackPane formPlace = new StackPane();
     private final PlanPreviewView preview;
-    private final Label hint = new Label();
+    private final Label hint = Parts.paragraph("", "wizard-hint");
     private final VBox previewBox;
     private final VBox box = new VBox();
     private final BorderPane content = new BorderPane();
@@ -72,22 +71,12 @@ public final class WizardView extends StackPane {
         setId("wizard");
         getStyleClass().add("dialog-veil");
         Dialogs.dress(this);
-        getStylesheets()
-                .add(Objects.requireNonNull(WizardView.class.getResource("Wizard.css"))
-                        .toExternalForm());
-        title.getStyleClass().add("dialog-title");
+        Parts.style(this, WizardView.class, "Wizard.css");
         Dialogs.announce(this, title);
         title.setId("wizard-title");
-        intro.getStyleClass().add("wizard-intro");
-        intro.setWrapText(true);
-        intro.setMinHeight(USE_PREF_SIZE);
-        pageCount.getStyleClass().add("muted");
         pageCount.setMinWidth(USE_PREF_SIZE);
         preview = new PlanPreviewView(language);
-        hint.setWrapText(true);
-        hint.setMinHeight(USE_PREF_SIZE);
         hint.setId("wizard-hint");
-        hint.getStyleClass().add("wizard-hint");
         previewBox = new VBox(hint, preview);
         previewBox.getStyleClass().add("wizard-preview");
         loading = loading();
@@ -157,8 +146,7 @@ public final class WizardView extends StackPane {
     }
 
     private VBox failed() {
-        Label words = new Label(texts.get("failed"));
-        words.getStyleClass().add("strong");
+        Label words = Parts.label(texts.get("failed"), "strong");
         failure.setWrapText(true);
         failure.setId("wizard-failure");
         Button again = new Button(texts.get("button.again"));
@@ -170,11 +158,8 @@ public final class WizardView extends StackPane {
     }
 
     private Button button(String name, ButtonBar.ButtonData place, Runnable action) {
-        Button button = new Button(texts.get("button." + name));
-        button.setId("wizard-" + name);
-        button.setOnAction(event -> action.run());
+        Button button = Parts.button("wizard-" + name, texts.get("button." + name), action);
         button.getStyleClass().add("wizard-button");
-        button.setMinWidth(USE_PREF_SIZE);
         ButtonBar.setButtonData(button, place);
         ButtonBar.setButtonUniformSize(button, false);
         return button;

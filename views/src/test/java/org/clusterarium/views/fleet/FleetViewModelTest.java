@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import javafx.scene.control.Hyperlink;
 import javafx.stage.Stage;
 import org.clusterarium.model.check.Health;
@@ -17,9 +19,11 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.Fleet;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -128,6 +132,34 @@ class FleetViewModelTest {
     @Test
     void lastNightIsToldBeforeAnyServerHasAnswered() {
         Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
+        remember(List.of(), List.of(outage));
+
+        assertThat(FleetIncident.ofLastDay(fleet.rows().get())).containsExactly(new FleetIncident("shop", outage));
+        assertThat(words.lastIncident(fleet.rows().get().getFirst())).endsWith(", 8.0 s");
+    }
+
+    @Test
+    void aNightWithoutARecordingIsNotCalledCalm() {
+        assertThat(words.night(fleet.rows().get(), true)).isEmpty();
+
+        remember(lastHours(9), List.of());
+        assertThat(words.night(fleet.rows().get(), true))
+                .startsWith("No incident was seen, but 15 of the last 24 hours were not recorded.");
+
+        remember(lastHours(24), List.of());
+        assertThat(words.night(fleet.rows().get(), true)).isEqualTo("No incident in the last 24 hours.");
+        assertThat(words.night(fleet.rows().get(), false)).isEmpty();
+    }
+
+    private List<DayLog.Slice> lastHours(int hours) {
+        return IntStream.rangeClosed(1, 6 * hours)
+                .mapToObj(i -> new DayLog.Slice(
+                        shop.nowMicros() - i * DayLog.SLICE_MICROS, OptionalDouble.of(1), HealthState.HEALTHY))
+                .toList();
+    }
+
+    /** The history is read, and no server has answered yet. */
+    private void remember(List<DayLog.Slice> slices, List<Incident> incidents) {
         fleet.fleet().set(new Fleet() {
             @Override
             public List<DeploymentStatus> now() {
@@ -135,14 +167,11 @@ class FleetViewModelTest {
             }
 
             @Override
-            public Map<String, List<Incident>> recorded() {
-                return Map.of("shop", List.of(outage));
+            public Map<String, RecordedDay> recorded() {
+                return Map.of("shop", new RecordedDay(slices, incidents, Map.of()));
             }
         });
         fleet.refresh();
-
-        assertThat(FleetIncident.ofLastDay(fleet.rows().get())).containsExactly(new FleetIncident("shop", outage));
-        assertThat(words.lastIncident(fleet.rows().get().getFirst())).endsWith(", 8.0 s");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.clusterarium.views.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -161,6 +162,27 @@ class KeyboardTest {
         robot.push(KeyCode.SHIFT, KeyCode.F10);
         until(() -> isShowing(ContextMenu.class));
         robot.type(KeyCode.ESCAPE);
+    }
+
+    @Test
+    void theLegendAndTheValuesOfANodeAreOneStopEach() throws TimeoutException {
+        FxStage.onFx(() -> {
+            view.run("show.state");
+            window.selection().node().set(Optional.of(SampleDeployment.HOST02_6381));
+        });
+        FxStage.settle(stage, () -> view.renderFrame(0));
+        for (String selector : List.of(".legend", ".inspector-grid")) {
+            List<Node> members = FxStage.onFx(() -> TabStops.in(view.lookup(selector)));
+            FxStage.onFx(() -> members.getFirst().requestFocus());
+            robot.type(KeyCode.DOWN);
+            until(() -> owner() == members.get(1));
+            robot.type(KeyCode.TAB);
+            until(() -> !members.contains(owner()));
+            robot.push(KeyCode.SHIFT, KeyCode.TAB);
+            until(() -> owner() == members.getLast());
+            robot.push(KeyCode.SHIFT, KeyCode.TAB);
+            until(() -> !members.contains(owner()));
+        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.clusterarium.views.wizard.connect;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
@@ -31,6 +30,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.FormArea;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -56,16 +56,11 @@ public final class ConnectView extends StackPane {
         setId("connect");
         getStyleClass().add("dialog-veil");
         Dialogs.dress(this);
-        getStylesheets()
-                .add(Objects.requireNonNull(ConnectView.class.getResource("Connect.css"))
-                        .toExternalForm());
-        Label title = new Label();
+        Parts.style(this, ConnectView.class, "Connect.css");
+        Label title = Parts.label("", "dialog-title");
         title.textProperty().bind(viewModel.creating().map(creates -> texts.get(creates ? "create.title" : "title")));
-        title.getStyleClass().add("dialog-title");
         Dialogs.announce(this, title);
-        Label hint = new Label(texts.get("create.hint"));
-        hint.setWrapText(true);
-        hint.setMinHeight(USE_PREF_SIZE);
+        Label hint = Parts.paragraph(texts.get("create.hint"));
         whenever(List.of(hint), viewModel.creating());
         fillForm();
         report.setId("connect-report");
@@ -116,9 +111,8 @@ public final class ConnectView extends StackPane {
         viewModel.setOnPasswordNeeded(() -> focus(password));
         field("sentinelPassword", new PasswordField(), viewModel.sentinelPassword());
         if (!viewModel.keepsSecrets()) {
-            Label note = new Label(texts.get("noKeychain"));
+            Label note = Parts.label(texts.get("noKeychain"), "dialog-note");
             note.setWrapText(true);
-            note.getStyleClass().add("dialog-note");
             form.add(note, 1, row++);
         }
         section("tls", viewModel.tls());
@@ -230,10 +224,9 @@ public final class ConnectView extends StackPane {
     }
 
     private List<Node> add(String name, Node control) {
-        Label label = new Label(texts.get("field." + name));
+        Label label = Parts.label(texts.get("field." + name), "dialog-label");
         label.setLabelFor(control);
         label.setMinWidth(USE_PREF_SIZE);
-        label.getStyleClass().add("dialog-label");
         GridPane.setHgrow(control, Priority.ALWAYS);
         form.addRow(row++, label, control);
         return List.of(label, control);

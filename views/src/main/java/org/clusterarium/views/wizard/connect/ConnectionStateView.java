@@ -1,13 +1,13 @@
 package org.clusterarium.views.wizard.connect;
 
 import java.util.List;
-import java.util.Objects;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
 
@@ -22,9 +22,7 @@ public final class ConnectionStateView extends VBox {
         this.texts = texts;
         setId("connection-state");
         getStyleClass().add("connection-state");
-        getStylesheets()
-                .add(Objects.requireNonNull(ConnectView.class.getResource("Connect.css"))
-                        .toExternalForm());
+        Parts.style(this, ConnectView.class, "Connect.css");
         subscription = viewModel.state().subscribe(this::show);
     }
 
@@ -62,10 +60,7 @@ public final class ConnectionStateView extends VBox {
     }
 
     private void add(String text, String style) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        label.getStyleClass().add(style);
+        Label label = Parts.paragraph(text, style);
         getChildren().add(label);
     }
 }

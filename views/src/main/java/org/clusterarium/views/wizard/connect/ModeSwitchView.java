@@ -1,6 +1,5 @@
 package org.clusterarium.views.wizard.connect;
 
-import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -13,6 +12,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** Asks for the name of a production deployment before it may be changed. Esc leaves it as it is. */
@@ -29,19 +29,15 @@ public final class ModeSwitchView extends StackPane {
         setId("mode-switch");
         getStyleClass().add("dialog-veil");
         Dialogs.dress(this);
-        getStylesheets()
-                .add(Objects.requireNonNull(ConnectView.class.getResource("Connect.css"))
-                        .toExternalForm());
-        Label title = new Label(texts.get("mode.title"));
-        title.getStyleClass().add("dialog-title");
+        Parts.style(this, ConnectView.class, "Connect.css");
+        Label title = Parts.label(texts.get("mode.title"), "dialog-title");
         Dialogs.announce(this, title);
         question.setWrapText(true);
         question.setLabelFor(name);
         name.setId("mode-name");
         name.textProperty().bindBidirectional(viewModel.typed());
-        Label problem = new Label();
+        Label problem = Parts.label("", "dialog-problem");
         problem.setWrapText(true);
-        problem.getStyleClass().add("dialog-problem");
         problem.textProperty().bind(viewModel.problem());
         Button cancel = new Button(texts.get("button.cancel"));
         cancel.setId("mode-cancel");

@@ -1,6 +1,5 @@
 package org.clusterarium.views.wizard.connect;
 
-import java.util.Objects;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -15,6 +14,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.Dialogs;
+import org.clusterarium.views.control.Parts;
 
 /** The dialog that says where notifications go, over the window. Enter saves, Esc leaves everything as it was. */
 public final class NotificationsView extends StackPane {
@@ -27,11 +27,8 @@ public final class NotificationsView extends StackPane {
         setId("notifications");
         getStyleClass().add("dialog-veil");
         Dialogs.dress(this);
-        getStylesheets()
-                .add(Objects.requireNonNull(ConnectView.class.getResource("Connect.css"))
-                        .toExternalForm());
-        Label title = new Label(viewModel.text("title"));
-        title.getStyleClass().add("dialog-title");
+        Parts.style(this, ConnectView.class, "Connect.css");
+        Label title = Parts.label(viewModel.text("title"), "dialog-title");
         desktop.setId("notifications-desktop");
         desktop.setText(viewModel.text("desktop"));
         desktop.selectedProperty().bindBidirectional(viewModel.desktop());
@@ -39,10 +36,10 @@ public final class NotificationsView extends StackPane {
         form.add(desktop, 1, 0);
         field("webhook", viewModel.webhook());
         field("command", viewModel.command());
-        Label result = paragraph("");
+        Label result = Parts.paragraph("");
         result.setId("notifications-result");
         result.textProperty().bind(viewModel.result());
-        VBox box = new VBox(title, paragraph(viewModel.text("hint")), form, result, buttons());
+        VBox box = new VBox(title, Parts.paragraph(viewModel.text("hint")), form, result, buttons());
         box.getStyleClass().add("dialog-box");
         box.setMaxHeight(USE_PREF_SIZE);
         getChildren().setAll(box);
@@ -56,23 +53,15 @@ public final class NotificationsView extends StackPane {
         desktop.requestFocus();
     }
 
-    private static Label paragraph(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(USE_PREF_SIZE);
-        return label;
-    }
-
     private void field(String name, StringProperty value) {
         TextField field = new TextField();
         field.setId("notifications-" + name);
         field.setPromptText(viewModel.text(name + ".prompt"));
         field.textProperty().bindBidirectional(value);
         field.setOnAction(event -> viewModel.save());
-        Label label = new Label(viewModel.text(name));
+        Label label = Parts.label(viewModel.text(name), "dialog-label");
         label.setLabelFor(field);
         label.setMinWidth(USE_PREF_SIZE);
-        label.getStyleClass().add("dialog-label");
         GridPane.setHgrow(field, Priority.ALWAYS);
         form.addRow(form.getRowCount(), label, field);
     }

@@ -24,6 +24,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.NumberSpinner;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** The dialog in which a lab is chosen, over the window. Esc closes it, Enter starts the lab. */
@@ -48,12 +49,9 @@ public final class NewLabView extends StackPane {
         setId("new-lab");
         getStyleClass().add("dialog-veil");
         Dialogs.dress(this);
-        Label title = new Label(texts.get("title"));
-        title.getStyleClass().add("dialog-title");
+        Label title = Parts.label(texts.get("title"), "dialog-title");
         Dialogs.announce(this, title);
-        Label hint = new Label();
-        hint.setWrapText(true);
-        hint.setMinHeight(USE_PREF_SIZE);
+        Label hint = Parts.paragraph("");
         hint.textProperty().bind(Bindings.createStringBinding(this::hint, viewModel.kind(), viewModel.simulated()));
         fill();
         VBox box = new VBox(title, form, hint, buttons());
@@ -150,10 +148,9 @@ public final class NewLabView extends StackPane {
     }
 
     private Label add(String name, Node control) {
-        Label label = new Label(texts.get("field." + name));
+        Label label = Parts.label(texts.get("field." + name), "dialog-label");
         label.setLabelFor(control);
         label.setMinWidth(USE_PREF_SIZE);
-        label.getStyleClass().add("dialog-label");
         form.addRow(form.getRowCount(), label, control);
         return label;
     }
