@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.clusterarium.app.servers.SecretSupplier;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.survey.WallClock;
@@ -22,7 +22,7 @@ import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.observe.MonitoredGroups;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.recording.Recording;
@@ -115,7 +115,7 @@ class SentinelLogsTest {
                                 FailoverLogsTest.RHYTHM,
                                 (id, announced) -> announced,
                                 reachable -> reachable,
-                                answers -> MonitoredGroups.of(replication.look(answers), sentinels.latest())),
+                                answers -> NodeObservation.inGroups(replication.look(answers), sentinels.latest())),
                         WallClock::micros,
                         () -> Surroundings.REMOTE)) {
             session.watchedBy(sentinels::latest);
