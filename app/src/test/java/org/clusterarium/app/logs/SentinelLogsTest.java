@@ -169,7 +169,7 @@ class SentinelLogsTest {
         Timeline timeline = read.timeline();
         long end = read.toMicros();
         return new StoryFormatter(Locale.ENGLISH)
-                .sentences(FailoverStory.latest(timeline, end), timeline, timeline.snapshotAt(end), end).stream()
+                .sentences(FailoverStory.latest(timeline, end), timeline.snapshotAt(end), timeline).stream()
                         .map(StorySentence::text)
                         .toList();
     }

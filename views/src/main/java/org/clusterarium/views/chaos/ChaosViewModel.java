@@ -181,7 +181,10 @@ public final class ChaosViewModel {
                         formatter.outage(outage, Math.max(now, outage.fromMicros())),
                         outage.toMicros().isEmpty()))
                 .toList();
-        List<StorySentence> sentences = formatter.sentences(story, snapshot);
+        List<StorySentence> sentences = moment.timeline()
+                .filter(any -> moment.isRecording())
+                .map(recording -> formatter.sentences(story, snapshot, recording))
+                .orElseGet(() -> formatter.sentences(story, snapshot));
         boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
         return new ChaosReport(
                 sentences, outages, writes(probe), isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");

@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.serverlog.LoggedSentinels;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -20,6 +22,7 @@ import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.chaos.StorySentence.Mood;
 import org.clusterarium.views.sentinel.OutlookWords;
 import org.clusterarium.views.words.FaultWords;
@@ -56,7 +59,19 @@ public final class StoryFormatter {
      * @param snapshot gives the nodes their names
      */
     public List<StorySentence> sentences(Optional<FailoverStory> story, DeploymentSnapshot snapshot) {
+        return sentences(story, NodeNames.of(snapshot));
+    }
+
+    /** The same for a recording, which may come from log files: there only their events name the Sentinels. */
+    public List<StorySentence> sentences(
+            Optional<FailoverStory> story, DeploymentSnapshot snapshot, Timeline recording) {
         NodeNames names = NodeNames.of(snapshot);
+        return sentences(
+                story,
+                snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(recording)));
+    }
+
+    private List<StorySentence> sentences(Optional<FailoverStory> story, NodeNames names) {
         List<StoryStep> steps = story.map(FailoverStory::steps).orElse(List.of()).stream()
                 // Sentinels publish some events for programs only
                 .filter(step -> step.news()
