@@ -55,7 +55,7 @@ final class ReadLogsCommand extends BaseCommand {
             Optional<FailoverStory> story = FailoverStory.latest(timeline, end);
             return new Told(
                     story.map(FailoverStory::startMicros).orElse(0L),
-                    new StoryFormatter(Locale.ENGLISH).sentences(story, timeline.snapshotAt(end)));
+                    new StoryFormatter(Locale.ENGLISH).sentences(story, timeline.snapshotAt(end), timeline));
         }
 
         Instant at(StorySentence sentence) {
