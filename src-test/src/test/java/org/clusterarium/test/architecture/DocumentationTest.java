@@ -21,6 +21,9 @@ class DocumentationTest {
     /** A name of at least two words, perhaps behind its package. */
     private static final Pattern CLASS = Pattern.compile("(?:[a-z]+[./])*((?:[A-Z][a-z0-9]+){2,})");
 
+    /** A module in the diagram: its folder, then its packages. */
+    private static final Pattern MODULE_BOX = Pattern.compile("\\[\"([\\w/-]+)\\n([^\"]*)\"]");
+
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]* (?:s|ms|µs|MB|GB)\\b");
 
     @Test
@@ -42,6 +45,23 @@ class DocumentationTest {
         assertThat(Repository.MODULES)
                 .allMatch(
                         module -> Files.exists(Repository.root().resolve(module).resolve("README.md")));
+    }
+
+    @Test
+    void theDiagramNamesEveryPackage() throws IOException {
+        String architecture = Files.readString(Repository.root().resolve("docs/architecture.md"));
+        List<MatchResult> boxes = MODULE_BOX.matcher(architecture).results().toList();
+        assertThat(boxes).hasSize(6);
+        for (MatchResult box : boxes) {
+            Path sources = Repository.root().resolve(box.group(1)).resolve("src/main/java/org/clusterarium");
+            assertThat(Repository.files(sources, ".java").stream()
+                            .map(sources::relativize)
+                            .filter(file -> file.getNameCount() > 2)
+                            .map(file -> file.getName(1).toString())
+                            .distinct())
+                    .as(box.group(1))
+                    .isSubsetOf(box.group(2).split("\\W+"));
+        }
     }
 
     /** The names in {@code docs/json.md} have a test of their own. */
