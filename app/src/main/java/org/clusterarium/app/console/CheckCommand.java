@@ -16,7 +16,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;

@@ -120,7 +120,7 @@ public final class ClusterariumCommand extends BaseCommand {
         return spec;
     }
 
-    /** Returns an Object, because Java would otherwise load the classes of all commands to verify this method. */
+    /** The cast keeps Java from loading the classes of all commands, which it would do to verify that they have a common base class. */
     private static Object command(String name) {
         return switch (name) {
             case "cluster check" -> new CheckCommand();
@@ -172,7 +172,7 @@ public final class ClusterariumCommand extends BaseCommand {
             case "sim replay" -> new SimulationCommand.Replay();
             case "sim run" -> new SimRunCommand();
             case "migrate" -> new MigrateCommand();
-            case "watch" -> new WatchCommand();
+            case "watch" -> (Object) new WatchCommand();
             default -> throw new IllegalArgumentException(name);
         };
     }

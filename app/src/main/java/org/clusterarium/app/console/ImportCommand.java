@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import org.clusterarium.app.servers.survey.KeyFormats;
 import org.clusterarium.app.servers.survey.OutsideServer;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ImportPlanner;

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.clusterarium.app.servers.survey.NodeInvestigator;
 import org.clusterarium.app.servers.survey.WallClock;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.investigate.ClientConnection;
 import org.clusterarium.model.investigate.ClientList;

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.servers.key.KeyWork;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;

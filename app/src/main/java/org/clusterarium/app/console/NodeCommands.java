@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.operation.run.ConfigurationChange;
 import org.clusterarium.app.operation.run.OperationJournals;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.EmptyNode;

@@ -2,7 +2,6 @@ package org.clusterarium.app.console;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;

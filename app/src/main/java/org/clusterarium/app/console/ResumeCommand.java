@@ -13,7 +13,6 @@ import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
