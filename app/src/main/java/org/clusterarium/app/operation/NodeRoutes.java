@@ -28,7 +28,7 @@ import org.clusterarium.model.topology.NodeId;
 public final class NodeRoutes {
     private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
     private final List<NodeId> masters;
-    private final List<NodeId> everybody;
+    private final List<NodeId> members;
     private final List<NodeId> dead;
     private final SecretSupplier secrets;
     private final PeerPorts ports;
@@ -50,7 +50,7 @@ public final class NodeRoutes {
                 .filter(node -> node.isMaster() && node.isUsable())
                 .map(ClusterNode::id)
                 .toList();
-        everybody = addresses.keySet().stream()
+        members = addresses.keySet().stream()
                 .filter(id -> topology.node(id).map(ClusterNode::isUsable).orElse(true))
                 .toList();
         dead = topology.nodes().stream()
@@ -87,13 +87,13 @@ public final class NodeRoutes {
     }
 
     /** Of all nodes that should answer, except some. */
-    public List<NodeAddress> everybodyBut(Collection<NodeId> some) {
+    public List<NodeAddress> addressesBut(Collection<NodeId> some) {
         return nodesBut(some).stream().map(this::addressOf).toList();
     }
 
     /** All nodes that should answer, except some. */
     public List<NodeId> nodesBut(Collection<NodeId> some) {
-        return everybody.stream().filter(node -> !some.contains(node)).toList();
+        return members.stream().filter(node -> !some.contains(node)).toList();
     }
 
     /** Masters besides these two. */

@@ -9,7 +9,7 @@ import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
 
 /**
- * By what an operation reaches the servers.
+ * The connections, credentials and folders of an operation.
  *
  * @param gateway that permits what steps need
  * @param secrets with which servers log in at others to send them keys

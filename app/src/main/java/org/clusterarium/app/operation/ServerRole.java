@@ -23,7 +23,7 @@ public final class ServerRole {
     }
 
     /** As {@link #follow}, for being a master. */
-    public static List<NodeCommand> followNobody() {
+    public static List<NodeCommand> becomeMaster() {
         return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), REMEMBER);
     }
 }

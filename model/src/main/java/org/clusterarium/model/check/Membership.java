@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Who is a member of a cluster. Plans, steps, checks and the window share this one definition: a node is a member when every other member that
+ * The members of a cluster. Plans, steps, checks and the window share this one definition: a node is a member when every other member that
  * answers lists it with an address and not in handshake, and the bus links between them are up in both directions.
  *
  * <p>After CLUSTER FORGET a node refuses the forgotten one for {@link org.clusterarium.model.plan.PlanStep#FORGET_WINDOW_MILLIS 60 s}. It does not

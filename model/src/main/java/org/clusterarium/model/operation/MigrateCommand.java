@@ -103,7 +103,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     }
 
     /**
-     * Between what a batch may vary.
+     * The limits of a batch.
      *
      * @param fewKeys that a batch has at least, as long as they take no longer than {@code mostMicros}
      * @param listedKeys most keys that are listed of a slot at once

@@ -2,7 +2,7 @@ package org.clusterarium.model.operation;
 
 import java.util.Set;
 
-/** By which commands slots are moved; chosen by what both ends can do, never by the name of the product. */
+/** The commands that move slots. The choice depends on what both ends can do, never on the name of the product. */
 public enum MoveDriver {
     /** CLUSTER SETSLOT and MIGRATE, which every server has. */
     SETSLOT,

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Where an operation stands: a fold over its events, the same live and from the journal. Immutable. Legal transitions of a step: PENDING,
- * FAILED or INTERRUPTED to BEGUN; BEGUN to DONE, PENDING (stopped), FAILED or INTERRUPTED. Steps begin only without a wish for a pause or the
+ * FAILED or INTERRUPTED to BEGUN; BEGUN to DONE, PENDING (stopped), FAILED or INTERRUPTED. Steps begin only without a request for a pause or the
  * end and no step has failed since the last {@link OperationEvent.Resume}.
  */
 public final class OperationState {
@@ -30,7 +30,7 @@ public final class OperationState {
     private final Operation operation;
     private final List<StepStatus> statuses;
     private final Map<Integer, Reason> reasons;
-    private final Request wish;
+    private final Request request;
 
     /** The events so far, without the many by which steps begin and end. */
     private final List<OperationEvent> memory;
@@ -39,12 +39,12 @@ public final class OperationState {
             Operation operation,
             List<StepStatus> statuses,
             Map<Integer, Reason> reasons,
-            Request wish,
+            Request request,
             List<OperationEvent> memory) {
         this.operation = operation;
         this.statuses = statuses;
         this.reasons = reasons;
-        this.wish = wish;
+        this.request = request;
         this.memory = memory;
     }
 
@@ -127,16 +127,16 @@ public final class OperationState {
         if (statuses.stream().allMatch(status -> status == StepStatus.DONE)) {
             return OperationPhase.DONE;
         }
-        if (wish == Request.CANCEL) {
+        if (request == Request.CANCEL) {
             return underWay ? OperationPhase.CANCELLING : OperationPhase.CANCELLED;
         }
         if (failed) {
             return underWay ? OperationPhase.FAILING : OperationPhase.FAILED;
         }
-        if (statuses.contains(StepStatus.INTERRUPTED) && !underWay && wish == Request.PAUSE) {
+        if (statuses.contains(StepStatus.INTERRUPTED) && !underWay && request == Request.PAUSE) {
             return OperationPhase.INTERRUPTED;
         }
-        if (wish == Request.PAUSE) {
+        if (request == Request.PAUSE) {
             return underWay ? OperationPhase.PAUSING : OperationPhase.PAUSED;
         }
         boolean untouched = statuses.stream().allMatch(status -> status == StepStatus.PENDING);
@@ -144,8 +144,8 @@ public final class OperationState {
     }
 
     /** The steps that may begin now, in order, each of which leaves room for the next. */
-    public List<OperationStep> ready(MoveConcurrency lanes) {
-        if (wish != Request.RUN || statuses.contains(StepStatus.FAILED)) {
+    public List<OperationStep> ready(MoveConcurrency concurrency) {
+        if (request != Request.RUN || statuses.contains(StepStatus.FAILED)) {
             return List.of();
         }
         int stage = operation.steps().stream()
@@ -158,7 +158,7 @@ public final class OperationState {
         for (OperationStep step : operation.steps()) {
             StepStatus status = status(step.number());
             boolean mayBegin = status == StepStatus.PENDING || status == StepStatus.INTERRUPTED;
-            if (step.stage() == stage && mayBegin && hasRoom(step, taken, lanes) && !awaitsEarlier(step)) {
+            if (step.stage() == stage && mayBegin && hasRoom(step, taken, concurrency) && !awaitsEarlier(step)) {
                 taken.add(step);
                 ready.add(step);
             }
@@ -175,13 +175,13 @@ public final class OperationState {
                 .anyMatch(move -> !move.slots().and(slots).isEmpty());
     }
 
-    private static boolean hasRoom(OperationStep step, List<OperationStep> taken, MoveConcurrency lanes) {
+    private static boolean hasRoom(OperationStep step, List<OperationStep> taken, MoveConcurrency concurrency) {
         if (step.move().isEmpty()) {
             return taken.isEmpty();
         }
         SlotMove move = step.move().orElseThrow();
-        return involved(taken, move.source()) < lanes.perSource()
-                && involved(taken, move.target()) < lanes.perTarget()
+        return involved(taken, move.source()) < concurrency.perSource()
+                && involved(taken, move.target()) < concurrency.perTarget()
                 && moves(taken)
                         .noneMatch(other -> other.target().equals(move.source())
                                 || other.source().equals(move.target()));
@@ -205,23 +205,23 @@ public final class OperationState {
                 : Stream.concat(memory.stream(), Stream.of(event)).toList();
         return switch (event) {
             case OperationEvent.Begun begun -> {
-                require(wish == Request.RUN, "step " + begun.step() + " cannot begin now");
+                require(request == Request.RUN, "step " + begun.step() + " cannot begin now");
                 require(status(checked(begun.step())) != StepStatus.DONE, "step " + begun.step() + " is done");
                 yield step(begun.step(), StepStatus.BEGUN, false, then);
             }
-            case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, wish, then);
-            case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, wish, then);
-            case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, wish, then);
+            case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);
             case OperationEvent.Stopped stopped -> step(stopped.step(), StepStatus.PENDING, true, then);
             case OperationEvent.Failed failed -> {
                 OperationState after = step(failed.step(), StepStatus.FAILED, true, then);
                 Map<Integer, Reason> all = new TreeMap<>(after.reasons);
                 all.put(failed.step(), failed.reason());
-                yield new OperationState(operation, after.statuses, all, wish, then);
+                yield new OperationState(operation, after.statuses, all, request, then);
             }
             case OperationEvent.Pause pause -> {
-                require(wish != Request.CANCEL, "it was cancelled");
+                require(request != Request.CANCEL, "it was cancelled");
                 yield new OperationState(operation, statuses, reasons, Request.PAUSE, then);
             }
             case OperationEvent.Cancel cancel -> new OperationState(operation, statuses, reasons, Request.CANCEL, then);
@@ -229,7 +229,7 @@ public final class OperationState {
                 new OperationState(
                         operation, replaced(StepStatus.BEGUN, StepStatus.INTERRUPTED), reasons, Request.PAUSE, then);
             case OperationEvent.Resume resume -> {
-                require(!statuses.contains(StepStatus.BEGUN) || wish != Request.CANCEL, "it is being cancelled");
+                require(!statuses.contains(StepStatus.BEGUN) || request != Request.CANCEL, "it is being cancelled");
                 yield new OperationState(
                         operation, replaced(StepStatus.FAILED, StepStatus.INTERRUPTED), reasons, Request.RUN, then);
             }
@@ -243,7 +243,7 @@ public final class OperationState {
         changed.set(number, status);
         Map<Integer, Reason> changedReasons = new TreeMap<>(reasons);
         changedReasons.remove(number);
-        return new OperationState(operation, List.copyOf(changed), changedReasons, wish, then);
+        return new OperationState(operation, List.copyOf(changed), changedReasons, request, then);
     }
 
     private int checked(int number) {

@@ -93,12 +93,12 @@ public final class RecoveryAdvisor {
         }
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
-        WayBack back = WayBack.of(undo.plan(), toComplete, known(), now);
+        WayBack back = new WayBack(undo.plan(), toComplete, known(), now);
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
-        irreversible.addAll(back.impossible());
+        irreversible.addAll(back.impossible);
         Plan rollBack = new Plan(
-                PlanKind.UNDO, DeploymentIdentity.of(now), operation.plan().nodes(), back.steps());
+                PlanKind.UNDO, DeploymentIdentity.of(now), operation.plan().nodes(), back.steps);
         return new Recovery(revised(), rollBack, irreversible, left);
     }
 
@@ -125,11 +125,11 @@ public final class RecoveryAdvisor {
     /** The advice in order: a step may need what those before it will have done, or find another cluster than it was planned for. */
     private List<StepAdvice> revised() {
         ClusterTopology then = withServersHandedOver();
-        StepRevision.Reviser reviser = new StepRevision.Reviser(operation.plan(), known(), now);
+        ClusterTopology known = known();
         List<StepAdvice> revised = new ArrayList<>();
         for (StepAdvice one : advice) {
             StepAdvice next = one.isOpen() && one.step().move().isEmpty()
-                    ? one.revised(reviser.revise(one.resumeAs(), then))
+                    ? one.revised(StepRevision.of(one.resumeAs(), operation.plan(), known, now, then))
                     : one;
             revised.add(next);
             if (next.isOpen()) {

@@ -25,21 +25,20 @@ import org.clusterarium.model.topology.SlotSet;
  * @param needed whether there is still something that it could do
  */
 record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
-    private static StepRevision as(PlanStep step) {
-        return new StepRevision(step, Optional.empty(), true);
-    }
-
     /**
-     * Revises the steps of one plan.
+     * Revises a step of a plan.
      *
      * @param before the cluster when the plan was made, and nodes that have joined since
      * @param now the cluster as it is
+     * @param then the cluster when the step's turn comes
      */
-    record Reviser(Plan plan, ClusterTopology before, ClusterTopology now) {
-        /** @param then the cluster when the step's turn comes */
-        StepRevision revise(PlanStep step, ClusterTopology then) {
-            return new Turn(step, plan, before, now, then).revise();
-        }
+    static StepRevision of(
+            PlanStep step, Plan plan, ClusterTopology before, ClusterTopology now, ClusterTopology then) {
+        return new Turn(step, plan, before, now, then).revise();
+    }
+
+    private static StepRevision as(PlanStep step) {
+        return new StepRevision(step, Optional.empty(), true);
     }
 
     private record Turn(PlanStep step, Plan plan, ClusterTopology before, ClusterTopology now, ClusterTopology then) {

@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** Who has taken the place of a master since an operation was prepared. */
+/** The node that has taken the place of a master since an operation was prepared. */
 public final class Successor {
     private Successor() {}
 

@@ -16,116 +16,108 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * The way back in the cluster as it is now. A master without slots may have become the replica of the new owner of its last one: it is made a master
  * again before slots come home to it, and its replicas come back to it afterwards.
- *
- * @param steps that can be carried out
- * @param impossible steps for which no node is left
  */
-record WayBack(List<PlanStep> steps, List<PlanStep> impossible) {
+final class WayBack {
+    private final Plan undo;
+    private final ClusterTopology before;
+    private final ClusterTopology now;
+
+    /** The steps that can be carried out. */
+    final List<PlanStep> steps = new ArrayList<>();
+
+    /** The steps for which no node is left. */
+    final List<PlanStep> impossible = new ArrayList<>();
+
+    private final Set<NodeId> revived = new TreeSet<>();
+    private ClusterTopology then;
+
     /**
-     * Makes the way.
-     *
      * @param undo the steps back, as they were planned
      * @param toComplete moves that come first
      * @param before the cluster when the operation was prepared
      */
-    static WayBack of(Plan undo, List<PlanStep> toComplete, ClusterTopology before, ClusterTopology now) {
-        Maker maker = new Maker(undo, before, now);
-        toComplete.forEach(maker::add);
-        undo.steps().forEach(maker::revise);
-        maker.bringReplicasHome();
-        return new WayBack(maker.steps, maker.impossible);
+    WayBack(Plan undo, List<PlanStep> toComplete, ClusterTopology before, ClusterTopology now) {
+        this.undo = undo;
+        this.before = before;
+        this.now = now;
+        this.then = now;
+        toComplete.forEach(this::add);
+        undo.steps().forEach(this::revise);
+        bringReplicasHome();
     }
 
-    private static final class Maker {
-        private final Plan undo;
-        private final ClusterTopology before;
-        private final ClusterTopology now;
-        private final List<PlanStep> steps = new ArrayList<>();
-        private final List<PlanStep> impossible = new ArrayList<>();
-        private final Set<NodeId> revived = new TreeSet<>();
-        private ClusterTopology then;
+    private void add(PlanStep step) {
+        steps.add(step);
+        then = Projection.after(then, undo, List.of(step));
+    }
 
-        Maker(Plan undo, ClusterTopology before, ClusterTopology now) {
-            this.undo = undo;
-            this.before = before;
-            this.now = now;
-            this.then = now;
+    private void revise(PlanStep step) {
+        if (step instanceof PlanStep.MoveSlots moved) {
+            move(moved);
+            return;
         }
-
-        void add(PlanStep step) {
-            steps.add(step);
-            then = Projection.after(then, undo, List.of(step));
+        if (isGone(step)) {
+            return;
         }
-
-        void revise(PlanStep step) {
-            if (step instanceof PlanStep.MoveSlots moved) {
-                move(moved);
-                return;
-            }
-            if (isGone(step)) {
-                return;
-            }
-            StepRevision revision = new StepRevision.Reviser(undo, before, now).revise(step, then);
-            if (revision.obstacle().isPresent()) {
-                impossible.add(step);
-            } else if (revision.needed()) {
-                add(revision.step());
-            }
+        StepRevision revision = StepRevision.of(step, undo, before, now, then);
+        if (revision.obstacle().isPresent()) {
+            impossible.add(step);
+        } else if (revision.needed()) {
+            add(revision.step());
         }
+    }
 
-        /** Whether it removes a node that no member knows any more. */
-        private boolean isGone(PlanStep step) {
-            return step instanceof PlanStep.Forget forget
-                            && now.node(forget.node()).isEmpty()
-                    || step instanceof PlanStep.Reset reset
-                            && now.node(reset.node()).isEmpty();
+    /** Whether it removes a node that no member knows any more. */
+    private boolean isGone(PlanStep step) {
+        return step instanceof PlanStep.Forget forget && now.node(forget.node()).isEmpty()
+                || step instanceof PlanStep.Reset reset
+                        && now.node(reset.node()).isEmpty();
+    }
+
+    private void move(PlanStep.MoveSlots moved) {
+        SlotMove move = moved.move();
+        Optional<ClusterNode> home = then.node(move.target()).filter(ClusterNode::isUsable);
+        if (home.isEmpty()
+                || then.node(move.source()).filter(ClusterNode::isUsable).isEmpty()) {
+            impossible.add(moved);
+            return;
         }
-
-        private void move(PlanStep.MoveSlots moved) {
-            SlotMove move = moved.move();
-            Optional<ClusterNode> home = then.node(move.target()).filter(ClusterNode::isUsable);
-            if (home.isEmpty()
-                    || then.node(move.source()).filter(ClusterNode::isUsable).isEmpty()) {
-                impossible.add(moved);
-                return;
-            }
-            if (home.get().slots().isEmpty() && !revived.contains(move.target()) && mayFollow(move.target())) {
-                revive(move.target(), move.source());
-            }
-            add(moved);
+        if (home.get().slots().isEmpty() && !revived.contains(move.target()) && mayFollow(move.target())) {
+            revive(move.target(), move.source());
         }
+        add(moved);
+    }
 
-        /** Whether it is a replica, or may become one when its last slots have left. */
-        private boolean mayFollow(NodeId node) {
-            return now.node(node)
-                    .filter(one -> one.isReplica() || !one.slots().isEmpty())
-                    .isPresent();
-        }
+    /** Whether it is a replica, or may become one when its last slots have left. */
+    private boolean mayFollow(NodeId node) {
+        return now.node(node)
+                .filter(one -> one.isReplica() || !one.slots().isEmpty())
+                .isPresent();
+    }
 
-        private void revive(NodeId node, NodeId other) {
-            int members = then.memberCount();
-            revived.add(node);
-            steps.add(new PlanStep.Reset(node, false));
-            steps.add(new PlanStep.Meet(node, other));
-            steps.add(new PlanStep.AwaitAgreement(members));
-            then = then.with(then.nodes().stream()
-                    .map(one -> one.id().equals(node) ? one.asMaster(one.slots()) : one)
-                    .toList());
-        }
+    private void revive(NodeId node, NodeId other) {
+        int members = then.memberCount();
+        revived.add(node);
+        steps.add(new PlanStep.Reset(node, false));
+        steps.add(new PlanStep.Meet(node, other));
+        steps.add(new PlanStep.AwaitAgreement(members));
+        then = then.with(then.nodes().stream()
+                .map(one -> one.id().equals(node) ? one.asMaster(one.slots()) : one)
+                .toList());
+    }
 
-        /** Replicas of a master without slots go with it to the next one. */
-        void bringReplicasHome() {
-            for (NodeId master : revived) {
-                for (ClusterNode replica : before.replicasOf(master)) {
-                    boolean isAway = then.node(replica.id())
-                            .filter(one -> one.isUsable() && one.isReplica())
-                            .flatMap(ClusterNode::masterId)
-                            .filter(followed -> !followed.equals(master))
-                            .isPresent();
-                    if (isAway) {
-                        add(new PlanStep.Replicate(replica.id(), master));
-                        add(new PlanStep.AwaitReplica(replica.id(), master));
-                    }
+    /** Replicas of a master without slots go with it to the next one. */
+    private void bringReplicasHome() {
+        for (NodeId master : revived) {
+            for (ClusterNode replica : before.replicasOf(master)) {
+                boolean isAway = then.node(replica.id())
+                        .filter(one -> one.isUsable() && one.isReplica())
+                        .flatMap(ClusterNode::masterId)
+                        .filter(followed -> !followed.equals(master))
+                        .isPresent();
+                if (isAway) {
+                    add(new PlanStep.Replicate(replica.id(), master));
+                    add(new PlanStep.AwaitReplica(replica.id(), master));
                 }
             }
         }

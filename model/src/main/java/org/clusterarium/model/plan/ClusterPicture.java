@@ -38,7 +38,7 @@ public record ClusterPicture(
     /** Without Sentinels. */
     public ClusterPicture(
             ClusterTopology topology, Map<NodeId, String> hosts, Map<NodeId, NodeFacts> facts, SlotFigures figures) {
-        this(topology, hosts, facts, figures, Watching.NOBODY);
+        this(topology, hosts, facts, figures, Watching.NONE);
     }
 
     /** A picture of the topology alone. */
@@ -168,13 +168,13 @@ public record ClusterPicture(
     }
 
     /**
-     * Who watches the masters of a deployment outside a cluster.
+     * The Sentinels that watch the masters of a deployment outside a cluster.
      *
      * @param reports of the Sentinels; empty if there are none
      * @param priorities {@code replica-priority} of servers, as far as it is known
      */
     public record Watching(SentinelReports reports, Map<NodeId, Integer> priorities) {
-        public static final Watching NOBODY = new Watching(SentinelReports.EMPTY, Map.of());
+        public static final Watching NONE = new Watching(SentinelReports.EMPTY, Map.of());
 
         /** Unless it is configured otherwise. */
         private static final int DEFAULT_PRIORITY = 100;
@@ -221,7 +221,7 @@ public record ClusterPicture(
         }
     }
 
-    /** By what the load of masters is compared. */
+    /** The figure by which the loads of masters are compared. */
     public enum Measure {
         /** Number of slots, as redis-cli does it. */
         SLOTS,

@@ -7,7 +7,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * By what a cluster is recognised, and by what it is noticed that it changed.
+ * Identifies a cluster, and shows whether it has changed.
  *
  * @param nodes ids of the members in order, those still in handshake left out
  * @param epoch the highest configEpoch

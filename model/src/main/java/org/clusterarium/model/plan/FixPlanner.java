@@ -34,7 +34,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class FixPlanner {
     /** Stands for the unowned slots while they are distributed. */
-    private static final NodeId NOBODY = new NodeId("0".repeat(NodeId.LENGTH));
+    private static final NodeId UNOWNED = new NodeId("0".repeat(NodeId.LENGTH));
 
     private final SlotDamage damage;
     private final FixRequest request;
@@ -266,7 +266,7 @@ public final class FixPlanner {
             nodes.add(taker.id());
             slots.add(taker.slots());
         });
-        nodes.add(NOBODY);
+        nodes.add(UNOWNED);
         slots.add(SlotSet.ofBits(toDealOut));
         long[] shares = levelled(slots.stream().mapToInt(SlotSet::size).toArray());
         boolean[] draining = new boolean[nodes.size()];

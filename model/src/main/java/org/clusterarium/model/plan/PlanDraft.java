@@ -16,8 +16,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Wishes put together bit by bit, as by dragging: which master shall get which slots, and the master of each replica. The plan is made
- * from it, for a cluster as it is then; wishes that are fulfilled already ask for nothing.
+ * Changes put together bit by bit, as by dragging: which master shall get which slots, and the master of each replica. The plan is made
+ * from it, for a cluster as it is then; changes that are fulfilled already ask for nothing.
  *
  * @param slots by the master that shall get them; no slot twice
  * @param masters the master to follow, by node
@@ -30,7 +30,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         masters = Collections.unmodifiableMap(new TreeMap<>(masters));
     }
 
-    /** The wishes behind a plan; empty if it does more than moving slots and letting nodes follow others. */
+    /** The changes behind a plan; empty if it does more than moving slots and letting nodes follow others. */
     public static Optional<PlanDraft> of(Plan plan) {
         PlanDraft draft = EMPTY;
         for (PlanStep step : plan.steps()) {
@@ -48,7 +48,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
     /** With slots for a master, instead of the one that was to get them before. */
     public PlanDraft withSlots(NodeId target, SlotSet more) {
         Map<NodeId, SlotSet> changed = new TreeMap<>();
-        slots.forEach((node, wished) -> put(changed, node, wished.minus(more)));
+        slots.forEach((node, wanted) -> put(changed, node, wanted.minus(more)));
         put(changed, target, changed.getOrDefault(target, SlotSet.EMPTY).plus(more));
         return new PlanDraft(changed, masters);
     }
@@ -60,14 +60,14 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return new PlanDraft(slots, changed);
     }
 
-    /** With all wishes of another draft, which count more than those here. */
+    /** With all changes of another draft, which count more than those here. */
     public PlanDraft with(PlanDraft later) {
         PlanDraft all = this;
-        for (Map.Entry<NodeId, SlotSet> wish : later.slots.entrySet()) {
-            all = all.withSlots(wish.getKey(), wish.getValue());
+        for (Map.Entry<NodeId, SlotSet> change : later.slots.entrySet()) {
+            all = all.withSlots(change.getKey(), change.getValue());
         }
-        for (Map.Entry<NodeId, NodeId> wish : later.masters.entrySet()) {
-            all = all.withReplica(wish.getKey(), wish.getValue());
+        for (Map.Entry<NodeId, NodeId> change : later.masters.entrySet()) {
+            all = all.withReplica(change.getKey(), change.getValue());
         }
         return all;
     }
@@ -82,7 +82,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return new PlanDraft(changed, masters);
     }
 
-    /** Without the wish that the node follows a master. */
+    /** Without the change that the node follows a master. */
     public PlanDraft withoutReplica(NodeId node) {
         Map<NodeId, NodeId> changed = new TreeMap<>(masters);
         changed.remove(node);
@@ -98,25 +98,25 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
     }
 
     /**
-     * First the slots move, then nodes follow others; no steps if nothing is left to wish for.
+     * First the slots move, then nodes follow others; no steps if nothing is left to change.
      *
      * @throws RefusedException as {@link ReshardPlanner} and {@link ReplicatePlanner} do, the latter for the cluster after the moves
      */
     public Plan plan(ClusterPicture picture) {
         List<SlotMove> moves = new ArrayList<>();
         slots.forEach(
-                (target, wished) -> moves.addAll(ReshardPlanner.plan(picture, new ReshardRequest.Chosen(target, wished))
+                (target, wanted) -> moves.addAll(ReshardPlanner.plan(picture, new ReshardRequest.Chosen(target, wanted))
                         .moves()));
         PlanKind kind = moves.isEmpty() && !masters.isEmpty() ? PlanKind.REPLICATE : PlanKind.RESHARD;
         PlanBuilder builder = PlanBuilder.of(kind, picture).moves(moves);
         Plan soFar = builder.build();
-        for (Map.Entry<NodeId, NodeId> wish : masters.entrySet()) {
+        for (Map.Entry<NodeId, NodeId> change : masters.entrySet()) {
             boolean isFulfilled = picture.topology()
-                    .node(wish.getKey())
-                    .filter(node -> node.masterId().equals(Optional.of(wish.getValue())))
+                    .node(change.getKey())
+                    .filter(node -> node.masterId().equals(Optional.of(change.getValue())))
                     .isPresent();
             if (!isFulfilled) {
-                ReplicatePlanner.plan(after(picture, soFar), wish.getKey(), Optional.of(wish.getValue()))
+                ReplicatePlanner.plan(after(picture, soFar), change.getKey(), Optional.of(change.getValue()))
                         .steps()
                         .forEach(builder::add);
                 soFar = builder.build();

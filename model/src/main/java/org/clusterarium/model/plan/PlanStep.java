@@ -23,6 +23,14 @@ public sealed interface PlanStep {
     /** Steps of deployments that Sentinels watch. */
     sealed interface OfSentinels extends PlanStep permits SentinelStep {}
 
+    /** Steps that change no member, role or slot, and leave nothing to take back. */
+    sealed interface Passive extends PlanStep {
+        @Override
+        default StepRule rule() {
+            return StepRule.leavesNothing(Projection::stay);
+        }
+    }
+
     /** Slots change hands with their keys, by whichever driver the two nodes support; a move that was begun before is carried on. */
     @WireName("MoveSlots")
     record MoveSlots(SlotMove move) implements PlanStep {
@@ -118,12 +126,7 @@ public sealed interface PlanStep {
 
     /** CLUSTER SET-CONFIG-EPOCH: distinct epochs from the start spare the collisions. A refusal is harmless. */
     @WireName("SetConfigEpoch")
-    record SetConfigEpoch(NodeId node, long epoch) implements PlanStep {
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
-    }
+    record SetConfigEpoch(NodeId node, long epoch) implements Passive {}
 
     /** CLUSTER MEET with the address of the other, sent to the node. */
     @WireName("Meet")
@@ -148,12 +151,7 @@ public sealed interface PlanStep {
      * replicas only. Nothing happens between servers before 7.0, which have none.
      */
     @WireName("CopyFunctions")
-    record CopyFunctions(NodeId source, NodeId node) implements PlanStep {
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
-    }
+    record CopyFunctions(NodeId source, NodeId node) implements Passive {}
 
     /** CLUSTER REPLICATE with the id of the master, sent to the replica to be; outside a cluster REPLICAOF with its address. */
     @WireName("Replicate")
@@ -188,12 +186,7 @@ public sealed interface PlanStep {
 
     /** Wait until the replica's link to this master is up and it has caught up. */
     @WireName("AwaitReplica")
-    record AwaitReplica(NodeId replica, NodeId master) implements PlanStep {
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
-    }
+    record AwaitReplica(NodeId replica, NodeId master) implements Passive {}
 
     /**
      * Outside a cluster, REPLICAOF NO ONE: the replica follows its master no longer, and is a master by itself with the data that it has.
@@ -226,14 +219,9 @@ public sealed interface PlanStep {
      * CLUSTERDOWN. Lasts {@link #MOST_PATIENCE_SECONDS} at most.
      */
     @WireName("AwaitClients")
-    record AwaitClients(NodeId node) implements PlanStep {
+    record AwaitClients(NodeId node) implements Passive {
         /** Clients that still have an old slot map then are not waited for. */
         public static final int MOST_PATIENCE_SECONDS = 30;
-
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
     }
 
     /**
@@ -312,14 +300,9 @@ public sealed interface PlanStep {
 
     /** The host is free of masters: a person works on it and says when done. */
     @WireName("HandOver")
-    record HandOver(String host, List<NodeId> nodes) implements PlanStep {
+    record HandOver(String host, List<NodeId> nodes) implements Passive {
         public HandOver {
             nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -343,14 +326,9 @@ public sealed interface PlanStep {
      * @param version that they shall have, such as {@code 8.6}; empty for any, the same on all
      */
     @WireName("VerifyRestart")
-    record VerifyRestart(String version, List<NodeId> nodes) implements PlanStep {
+    record VerifyRestart(String version, List<NodeId> nodes) implements Passive {
         public VerifyRestart {
             nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
         }
     }
 
@@ -372,21 +350,11 @@ public sealed interface PlanStep {
 
     /** The data of the shard are read from this node as an RDB file. */
     @WireName("SaveData")
-    record SaveData(NodeId node, NodeId master) implements PlanStep {
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
-    }
+    record SaveData(NodeId node, NodeId master) implements Passive {}
 
     /** The description of all nodes is written beside the data. */
     @WireName("SaveTopology")
-    record SaveTopology() implements PlanStep {
-        @Override
-        public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
-        }
-    }
+    record SaveTopology() implements Passive {}
 
     /**
      * Every key of a backup goes to the master that owns its slot, and replaces a key of the same name. In the end the keys are counted.

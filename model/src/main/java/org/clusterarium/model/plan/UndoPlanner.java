@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class UndoPlanner {
     private final ClusterTopology before;
-    private final List<NodeId> everybody;
+    private final List<NodeId> members;
     private final List<PlanStep> steps = new ArrayList<>();
     private final List<PlanStep> irreversible = new ArrayList<>();
     /** The cluster before the step that is taken back. */
@@ -24,7 +24,7 @@ public final class UndoPlanner {
     private UndoPlanner(ClusterTopology before) {
         this.before = before;
         this.then = before;
-        everybody = before.nodes().stream()
+        members = before.nodes().stream()
                 .filter(ClusterNode::isUsable)
                 .map(ClusterNode::id)
                 .toList();
@@ -130,7 +130,7 @@ public final class UndoPlanner {
                                 && moved.move().source().equals(node))) {
                     steps.add(new PlanStep.AwaitClients(node));
                 }
-                steps.add(new PlanStep.Forget(node, everybody));
+                steps.add(new PlanStep.Forget(node, members));
                 steps.add(new PlanStep.Reset(node, false));
             }
         }

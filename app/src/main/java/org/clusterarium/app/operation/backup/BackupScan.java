@@ -49,10 +49,10 @@ public final class BackupScan {
     public static Found of(Path folder) throws IOException {
         BackupScan all = new BackupScan();
         long now = System.currentTimeMillis();
-        try (WorkerPool crew = new WorkerPool()) {
+        try (WorkerPool workers = new WorkerPool()) {
             List<Future<Shard>> scans = new ArrayList<>();
             for (BackupFiles.Shard shard : new BackupFiles(folder).shards()) {
-                scans.add(crew.submit(() -> Shard.read(shard, now)));
+                scans.add(workers.submit(() -> Shard.read(shard, now)));
             }
             for (Future<Shard> scan : scans) {
                 all.add(WorkerPool.result(scan));

@@ -114,8 +114,7 @@ public final class DataRestore {
                     continue;
                 }
                 cluster.loadFunctions(functions(shards), owners);
-                String refusal = send(shards, wanted, owners);
-                trouble = refusal.isEmpty() ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.SAID, refusal));
+                trouble = send(shards, wanted, owners);
             } catch (RefusedException refused) {
                 if (!PASSING.contains(refused.reason().what())) {
                     throw refused;
@@ -157,9 +156,8 @@ public final class DataRestore {
     }
 
     private void waitFor(Reason trouble, long sinceNanos) throws IOException {
-        boolean isRefusal = trouble.what() == PlanObstacle.SAID;
-        Reason why = isRefusal ? Reason.of(PlanObstacle.TARGET_SAYS, trouble) : trouble;
-        boolean mayPass = !isRefusal || passes(trouble.text());
+        Reason why = PASSING.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
+        boolean mayPass = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Failure(trouble.text()));
         if (!mayPass || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
             throw new RefusedException(why);
         }
@@ -168,12 +166,8 @@ public final class DataRestore {
         pause();
     }
 
-    private static boolean passes(String trouble) {
-        String code = new NodeReply.Failure(trouble).code();
-        // what has no code comes from this computer: the connection broke
-        return !code.matches("[A-Z]+")
-                || MigrateCommand.Outcome.of(new NodeReply.Failure(trouble)) == MigrateCommand.Outcome.TRY_AGAIN
-                || MOVED.contains(code);
+    private static boolean passes(NodeReply.Failure error) {
+        return MigrateCommand.Outcome.of(error) == MigrateCommand.Outcome.TRY_AGAIN || MOVED.contains(error.code());
     }
 
     private static void pause() throws IOException {
@@ -186,36 +180,36 @@ public final class DataRestore {
     }
 
     /** Returns what went wrong with one of the masters; empty for nothing. */
-    private String send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
+    private Optional<Reason> send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
             throws IOException {
-        Map<TargetCluster.Owner, MasterPipeline> lanes = new HashMap<>();
+        Map<TargetCluster.Owner, MasterPipeline> pipelines = new HashMap<>();
         try {
             for (TargetCluster.Owner owner :
                     wanted.stream().mapToObj(slot -> owners[slot]).distinct().toList()) {
-                lanes.put(owner, new MasterPipeline(data.writer(owner.address()), sentKeys));
+                pipelines.put(owner, new MasterPipeline(data.writer(owner.address()), sentKeys));
             }
         } catch (IOException e) {
-            lanes.values().forEach(MasterPipeline::drop);
-            return String.valueOf(e.getMessage());
+            pipelines.values().forEach(MasterPipeline::drop);
+            return Optional.of(Reason.of(PlanObstacle.NO_REPLY, String.valueOf(e.getMessage())));
         }
         try {
-            read(shards, wanted, Arrays.stream(owners).map(lanes::get).toList(), List.copyOf(lanes.values()));
-            for (MasterPipeline lane : lanes.values()) {
-                while (!isStopping && !lane.isOver(PAUSE_MILLIS)) {
-                    lane.mustMove(SILENCE_MILLIS);
+            read(shards, wanted, Arrays.stream(owners).map(pipelines::get).toList(), List.copyOf(pipelines.values()));
+            for (MasterPipeline pipeline : pipelines.values()) {
+                while (!isStopping && !pipeline.isOver(PAUSE_MILLIS)) {
+                    pipeline.mustMove(SILENCE_MILLIS);
                     progressed.run();
                 }
             }
             wanted.stream()
                     .filter(slot -> !isStopping
-                            && Objects.requireNonNull(lanes.get(owners[slot])).isWhole())
+                            && Objects.requireNonNull(pipelines.get(owners[slot]))
+                                    .isWhole())
                     .forEach(slot -> holders[slot] = owners[slot]);
-            return lanes.values().stream()
-                    .flatMap(lane -> lane.failure().stream())
-                    .findFirst()
-                    .orElse("");
+            return pipelines.values().stream()
+                    .flatMap(pipeline -> pipeline.failure().stream())
+                    .findFirst();
         } finally {
-            lanes.values().forEach(MasterPipeline::drop);
+            pipelines.values().forEach(MasterPipeline::drop);
         }
     }
 
@@ -223,16 +217,16 @@ public final class DataRestore {
             List<BackupFiles.Shard> shards, BitSet wanted, List<MasterPipeline> bySlot, List<MasterPipeline> all)
             throws IOException {
         isVain = false;
-        try (WorkerPool crew = new WorkerPool()) {
+        try (WorkerPool workers = new WorkerPool()) {
             List<Future<ShardUpload.Sent>> reads = new ArrayList<>();
             for (BackupFiles.Shard shard : shards) {
                 ShardUpload upload =
                         new ShardUpload(shard, wanted, step.withoutModules(), bySlot, () -> isStopping || isVain);
-                reads.add(crew.submit(upload::run));
+                reads.add(workers.submit(upload::run));
             }
             for (Future<ShardUpload.Sent> read : reads) {
                 while (!WorkerPool.isDone(read, PAUSE_MILLIS)) {
-                    all.forEach(lane -> lane.mustMove(SILENCE_MILLIS));
+                    all.forEach(pipeline -> pipeline.mustMove(SILENCE_MILLIS));
                     isVain = all.stream().noneMatch(MasterPipeline::isWhole);
                     progressed.run();
                 }

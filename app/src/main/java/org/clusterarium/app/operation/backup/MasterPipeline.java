@@ -12,6 +12,8 @@ import org.clusterarium.app.servers.DataSource.KeyWriter;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,7 @@ final class MasterPipeline {
     private boolean isEnding;
     private int database;
     private volatile long busySinceNanos = IDLE;
-    private volatile @Nullable String failure;
+    private volatile @Nullable Reason failure;
 
     /**
      * Commands that leave together.
@@ -82,7 +84,7 @@ final class MasterPipeline {
     }
 
     /** What went wrong; empty while nothing did. */
-    Optional<String> failure() {
+    Optional<Reason> failure() {
         return Optional.ofNullable(failure);
     }
 
@@ -115,7 +117,12 @@ final class MasterPipeline {
         thread.interrupt();
     }
 
+    /** @param why the connection is of no use any more */
     private void fail(String why) {
+        fail(Reason.of(PlanObstacle.NO_REPLY, why));
+    }
+
+    private void fail(Reason why) {
         if (failure == null) {
             failure = why;
         }
@@ -174,7 +181,7 @@ final class MasterPipeline {
         for (int i = 0; i < load.replies(); i++) {
             NodeReply reply = writer.reply();
             if (!reply.isOk()) {
-                fail(reply.complaint());
+                fail(Reason.said(reply));
                 return;
             }
         }

@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Reads one file of a backup, and hands its keys to the lanes of the masters that own their slots. Strings go by MSET, everything else as it is in the file by
+ * Reads one file of a backup, and hands its keys to the pipelines of the masters that own their slots. Strings go by MSET, everything else as it is in the file by
  * RESTORE, which spares this program the decoding.
  */
 final class ShardUpload implements SlotGroups.Way {
@@ -33,7 +33,7 @@ final class ShardUpload implements SlotGroups.Way {
     private final BackupFiles.Shard shard;
     private final BitSet wanted;
     private final boolean withoutModules;
-    private final List<MasterPipeline> lanes;
+    private final List<MasterPipeline> pipelines;
     private final BooleanSupplier isStopping;
     private final SlotGroups texts = new SlotGroups();
     private final Map<MasterPipeline, Part> parts = new HashMap<>();
@@ -57,18 +57,18 @@ final class ShardUpload implements SlotGroups.Way {
 
     /**
      * @param wanted slots whose keys are sent
-     * @param lanes by slot
+     * @param pipelines by slot
      */
     ShardUpload(
             BackupFiles.Shard shard,
             BitSet wanted,
             boolean withoutModules,
-            List<MasterPipeline> lanes,
+            List<MasterPipeline> pipelines,
             BooleanSupplier isStopping) {
         this.shard = shard;
         this.wanted = shard.slots().and(SlotSet.ofBits(wanted)).toBits();
         this.withoutModules = withoutModules;
-        this.lanes = lanes;
+        this.pipelines = pipelines;
         this.isStopping = isStopping;
     }
 
@@ -128,11 +128,11 @@ final class ShardUpload implements SlotGroups.Way {
     }
 
     private void restore(RdbFile file, int slot) throws IOException {
-        MasterPipeline lane = lanes.get(slot);
+        MasterPipeline pipeline = pipelines.get(slot);
         boolean isLong = file.valueBytes() > MasterPipeline.LOAD_BYTES;
         if (isLong) {
-            flush(lane);
-            lane.turn().lock();
+            flush(pipeline);
+            pipeline.turn().lock();
         }
         try {
             CommandBuffer to = to(slot);
@@ -141,56 +141,56 @@ final class ShardUpload implements SlotGroups.Way {
             to.word(file.key());
             to.word(file.expires() ? bytes(Long.toString(file.expireAtMillis())) : FOREVER);
             CommandBuffer end = file.payload(to, full -> {
-                lane.put(new MasterPipeline.Load(full, 0, 0, database));
-                return lane.buffer();
+                pipeline.put(new MasterPipeline.Load(full, 0, 0, database));
+                return pipeline.buffer();
             });
-            part(lane).commands = end;
+            part(pipeline).commands = end;
             end.word(REPLACE);
             if (file.expires()) {
                 end.word(ABSOLUTE);
             }
             added(slot, 1);
             if (isLong) {
-                flush(lane);
+                flush(pipeline);
             }
         } finally {
             if (isLong) {
-                lane.turn().unlock();
+                pipeline.turn().unlock();
             }
         }
     }
 
-    private Part part(MasterPipeline lane) {
-        return parts.computeIfAbsent(lane, first -> new Part(first.buffer()));
+    private Part part(MasterPipeline pipeline) {
+        return parts.computeIfAbsent(pipeline, first -> new Part(first.buffer()));
     }
 
     @Override
     public CommandBuffer to(int slot) {
-        return part(lanes.get(slot)).commands;
+        return part(pipelines.get(slot)).commands;
     }
 
     @Override
     public void added(int slot, int keys) throws IOException {
-        MasterPipeline lane = lanes.get(slot);
-        Part part = part(lane);
+        MasterPipeline pipeline = pipelines.get(slot);
+        Part part = part(pipeline);
         part.replies++;
         part.keys += keys;
         if (part.commands.length() > MasterPipeline.LOAD_BYTES) {
-            flush(lane);
+            flush(pipeline);
         }
     }
 
-    private void flush(MasterPipeline lane) throws IOException {
-        Part part = parts.remove(lane);
+    private void flush(MasterPipeline pipeline) throws IOException {
+        Part part = parts.remove(pipeline);
         if (part != null && part.commands.length() > 0) {
-            lane.put(new MasterPipeline.Load(part.commands, part.replies, part.keys, database));
+            pipeline.put(new MasterPipeline.Load(part.commands, part.replies, part.keys, database));
         }
     }
 
     private void sendAll() throws IOException {
         texts.leave(this);
-        for (MasterPipeline lane : List.copyOf(parts.keySet())) {
-            flush(lane);
+        for (MasterPipeline pipeline : List.copyOf(parts.keySet())) {
+            flush(pipeline);
         }
     }
 

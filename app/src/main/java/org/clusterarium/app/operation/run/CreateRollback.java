@@ -3,7 +3,6 @@ package org.clusterarium.app.operation.run;
 import java.util.List;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.ServerQuery;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.Plan;
@@ -14,24 +13,17 @@ import org.clusterarium.model.topology.NodeAddress;
  * Nodes of which a cluster was to be made when that failed: they are made as empty as they were, so that nothing is in the way of the next try. CLUSTER
  * RESET is enough, and unlike CLUSTER FORGET it leaves no node that refuses them for a minute.
  */
-public final class CreateRollback {
-    private final ClusterGateway gateway;
-    private final Plan plan;
-
-    /** @param plan that makes a cluster */
-    public CreateRollback(OperationContext context, Plan plan) {
-        this.gateway = context.gateway();
-        this.plan = plan;
-    }
+public record CreateRollback(OperationContext context, Plan plan) {
 
     /** Blocks. False if a node does not answer, or has keys by now: then nothing was changed, or not all. */
     public boolean reset() {
         List<NodeAddress> nodes =
                 plan.nodes().stream().map(PlannedNode::address).toList();
-        boolean areEmpty = ServerQuery.askEach(gateway, nodes.stream(), NodeCommand.of("DBSIZE")).stream()
+        boolean areEmpty = ServerQuery.askEach(context.gateway(), nodes.stream(), NodeCommand.of("DBSIZE")).stream()
                 .allMatch(reply -> reply instanceof NodeReply.Whole keys && keys.value() == 0);
         return areEmpty
-                && ServerQuery.askEach(gateway, nodes.stream(), NodeCommand.of("CLUSTER", "RESET", "SOFT")).stream()
+                && ServerQuery.askEach(context.gateway(), nodes.stream(), NodeCommand.of("CLUSTER", "RESET", "SOFT"))
+                        .stream()
                         .allMatch(NodeReply::isOk);
     }
 }

@@ -156,7 +156,7 @@ public final class OperationRun implements AutoCloseable {
         return progress().state().phase() == OperationPhase.FAILED;
     }
 
-    /** What is left to do after everything was made ready; from now on wishes are heard. */
+    /** What is left to do after everything was made ready; from now on requests are heard. */
     interface Attempt {
         /**
          * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. The thread gives way to

@@ -46,7 +46,7 @@ public final class OperationRunner {
     private @Nullable OperationState searched;
 
     private Map<Integer, StepAdvice> advice = Map.of();
-    private @Nullable OperationEvent wish;
+    private @Nullable OperationEvent request;
     private @Nullable IOException unwritable;
     private int doneSlots;
     private int foundSlots;
@@ -97,7 +97,7 @@ public final class OperationRunner {
         tell();
         while (!running.isEmpty()) {
             work();
-            noteWishes();
+            noteRequests();
             startReady();
             // only now: a step that waits for a person sends nothing, so that no answer would tell of it later
             tell();
@@ -135,12 +135,12 @@ public final class OperationRunner {
 
     /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
     public void pause() {
-        inbox.add(() -> wish = wish == null ? new OperationEvent.Pause() : wish);
+        inbox.add(() -> request = request == null ? new OperationEvent.Pause() : request);
     }
 
     /** Asks for the end at the next safe point; what was moved stays moved. Safe to call from any thread. */
     public void cancel() {
-        inbox.add(() -> wish = new OperationEvent.Cancel());
+        inbox.add(() -> request = new OperationEvent.Cancel());
     }
 
     /** Where the operation stands; for its caller, after it has stopped. */
@@ -163,12 +163,12 @@ public final class OperationRunner {
         });
     }
 
-    private void noteWishes() {
-        OperationEvent wanted = wish;
+    private void noteRequests() {
+        OperationEvent wanted = request;
         if (wanted == null) {
             return;
         }
-        wish = null;
+        request = null;
         boolean isCancelled = state.phase() == OperationPhase.CANCELLING || state.phase() == OperationPhase.CANCELLED;
         if (!(isCancelled && wanted instanceof OperationEvent.Pause)) {
             if (unwritable == null) {

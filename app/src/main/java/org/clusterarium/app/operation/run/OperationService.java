@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Operations of one session: at most one is under way, on a thread of its own; what the command line does, it does by the same course. */
+/** Operations of one session: at most one is under way, on a thread of its own; the command line uses the same {@link OperationRun}. */
 public final class OperationService implements SessionWork {
     private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
     private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(15);

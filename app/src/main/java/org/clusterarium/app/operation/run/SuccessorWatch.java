@@ -32,14 +32,14 @@ import org.clusterarium.model.topology.NodeId;
  * @param steps as they were carried out, by their numbers
  * @param now the cluster before
  * @param isStopWanted whether an end is wanted
- * @param teller hears which nodes it waits for, and of none at the end
+ * @param listener hears which nodes it waits for, and of none at the end
  */
 record SuccessorWatch(
         ClusterGateway gateway,
         Map<Integer, PlanStep> steps,
         ClusterTopology now,
         BooleanSupplier isStopWanted,
-        Consumer<Optional<Reason>> teller) {
+        Consumer<Optional<Reason>> listener) {
     /** Masters with a longer node timeout are not waited for as long as the cluster needs: a person will have looked by then. */
     private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
     /** For the votes, beside twice the node timeout. */
@@ -69,7 +69,7 @@ record SuccessorWatch(
                 if (awaited.isEmpty() && RecoveryAdvisor.advise(state, views).canResume()) {
                     return Optional.of(views);
                 }
-                awaited.ifPresent(master -> teller.accept(Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, master))));
+                awaited.ifPresent(master -> listener.accept(Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, master))));
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
             return Optional.empty();
@@ -77,7 +77,7 @@ record SuccessorWatch(
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted", e);
         } finally {
-            teller.accept(Optional.empty());
+            listener.accept(Optional.empty());
         }
     }
 

@@ -18,12 +18,12 @@ import org.clusterarium.model.topology.NodeId;
 /** {@link PlanStep.AwaitReturn}. Outside a cluster only the servers themselves can tell: they answer and have loaded their data. */
 final class AwaitReturnStep extends NodeStep {
     private final List<NodeId> nodes;
-    private final List<NodeAddress> everybody;
+    private final List<NodeAddress> members;
 
     AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) {
         super(context);
         nodes = step.nodes();
-        everybody = context.isCluster() ? context.members() : List.of();
+        members = context.isCluster() ? context.members() : List.of();
     }
 
     @Override
@@ -38,7 +38,7 @@ final class AwaitReturnStep extends NodeStep {
     public void begin() {
         List<Question> questions = Stream.concat(
                         nodes.stream().map(node -> new Question(addressOf(node), INFO)),
-                        everybody.stream().map(address -> new Question(address, VIEW)))
+                        members.stream().map(address -> new Question(address, VIEW)))
                 .toList();
         askPatiently(questions, replies -> {
             List<ClusterTopology> views = replies.subList(nodes.size(), replies.size()).stream()

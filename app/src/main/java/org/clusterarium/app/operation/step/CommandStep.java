@@ -48,7 +48,7 @@ final class CommandStep extends NodeStep {
         return new CommandStep(
                 context,
                 context.routes().addressOf(step.node()),
-                ServerRole.followNobody(),
+                ServerRole.becomeMaster(),
                 List.of("replicaof"),
                 reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), said(reply)));
     }

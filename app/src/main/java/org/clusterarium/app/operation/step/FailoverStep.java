@@ -29,7 +29,7 @@ final class FailoverStep extends NodeStep {
     private static final long CATCH_UP_SECONDS = 4;
 
     private final PlanStep.Failover step;
-    private final List<NodeAddress> everybody;
+    private final List<NodeAddress> members;
     private long nextOrder;
     private boolean awaitsVotes;
     private boolean isHolding;
@@ -38,7 +38,7 @@ final class FailoverStep extends NodeStep {
     FailoverStep(StepContext context, PlanStep.Failover step) {
         super(context);
         this.step = step;
-        everybody = context.members();
+        members = context.members();
     }
 
     @Override
@@ -51,7 +51,7 @@ final class FailoverStep extends NodeStep {
 
     @Override
     public void begin() {
-        views(everybody, this::look);
+        views(members, this::look);
     }
 
     private void look(List<ClusterTopology> all) {

@@ -38,7 +38,7 @@ final class ImportStep extends NodeStep {
     private static final NodeCommand DATABASES = NodeCommand.of("INFO", "keyspace");
 
     private final PlanStep.ImportKeys step;
-    private final List<NodeAddress> everybody;
+    private final List<NodeAddress> members;
     private final boolean replaces;
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
     private String cursor = "0";
@@ -52,7 +52,7 @@ final class ImportStep extends NodeStep {
     ImportStep(StepContext context, PlanStep.ImportKeys step) {
         super(context);
         this.step = step;
-        everybody = context.members();
+        members = context.members();
         replaces = step.replace() || context.options().move().replace();
     }
 
@@ -121,7 +121,7 @@ final class ImportStep extends NodeStep {
     }
 
     private void learnOwners(Runnable then) {
-        nodeViews(everybody, views -> {
+        nodeViews(members, views -> {
             ClusterTopology topology = MergedView.of(views);
             for (ClusterNode master : topology.masters()) {
                 master.slots().stream().forEach(slot -> owners[slot] = master.id());

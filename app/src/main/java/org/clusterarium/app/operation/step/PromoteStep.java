@@ -26,7 +26,7 @@ final class PromoteStep extends NodeStep {
     private static final long PATIENCE_SECONDS = 60;
 
     private final PlanStep.Failover step;
-    private final List<NodeAddress> everybody;
+    private final List<NodeAddress> members;
     private final NodeAddress master;
     private final NodeAddress replica;
     /** How the master calls the replica: it may see it come from another address than all others. */
@@ -41,8 +41,8 @@ final class PromoteStep extends NodeStep {
         List<NodeAddress> others = new ArrayList<>(context.members());
         others.remove(master);
         others.remove(replica);
-        everybody = new ArrayList<>(List.of(master, replica));
-        everybody.addAll(others);
+        members = new ArrayList<>(List.of(master, replica));
+        members.addAll(others);
     }
 
     /** What a server says, if it does. */
@@ -81,7 +81,7 @@ final class PromoteStep extends NodeStep {
 
     @Override
     public void begin() {
-        askRoles(everybody, this::look);
+        askRoles(members, this::look);
     }
 
     private void askRoles(List<NodeAddress> servers, Consumer<List<Told>> then) {
@@ -126,15 +126,15 @@ final class PromoteStep extends NodeStep {
             fail(why(PlanObstacle.LIVES_AGAIN, step.master()));
             return;
         }
-        askInTurn(step.replica(), ServerRole.followNobody(), replies -> heard(replies.get(0)));
+        askInTurn(step.replica(), ServerRole.becomeMaster(), replies -> heard(replies.get(0)));
     }
 
     /** FAILOVER takes a replica only by the address that the master lists. */
     private void findName(Told old, Told heir) {
         List<NodeAddress> strange = old.replicas().stream()
                 .filter(one -> one.port() == replica.port())
-                .filter(one -> everybody.stream()
-                        .noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
+                .filter(one ->
+                        members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
                 .toList();
         boolean isListed =
                 old.replicas().stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()));

@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks a Sentinel what it thinks of a master, and what it is itself. */
 record SentinelQuery(NodeAddress sentinel, String name) {
-    private static final NodeReply NOBODY = new NodeReply.Sequence(List.of());
+    private static final NodeReply EMPTY = new NodeReply.Sequence(List.of());
 
     List<NodeStep.Question> questions() {
         return List.of(
@@ -36,6 +36,6 @@ record SentinelQuery(NodeAddress sentinel, String name) {
     }
 
     private static NodeReply listed(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence ? reply : NOBODY;
+        return reply instanceof NodeReply.Sequence ? reply : EMPTY;
     }
 }

@@ -149,6 +149,6 @@ public final class StepContext {
 
     /** All nodes that should answer now. */
     List<NodeAddress> members() {
-        return routes.everybodyBut(departed());
+        return routes.addressesBut(departed());
     }
 }
