@@ -15,7 +15,6 @@ import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.Inspector;
-import org.clusterarium.app.servers.survey.SentinelFinder;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.app.servers.survey.Survey.MappedSurvey;
@@ -46,6 +45,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.words.TroubleWords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open connection to a deployment, and what its nodes answered when they were asked last. All methods block.
@@ -247,17 +247,25 @@ public record Connection(
 
     /** The Sentinels of a deployment, which are asked only if needed. Blocks. */
     public static final class SentinelLookup {
-        private final SentinelSurvey survey;
-        private final SentinelFinder finder;
+        private final ServerGateway gateway;
+        private final Optional<NodeSecret> login;
         private final List<NodeAddress> seeds;
         private SentinelReports reports = SentinelReports.EMPTY;
+        private @Nullable SentinelSurvey survey;
         private boolean isDone;
 
         /** @param login of the Sentinels, if they have one of their own */
         SentinelLookup(ServerGateway gateway, Optional<NodeSecret> login, List<NodeAddress> seeds) {
-            this.survey = new SentinelSurvey(gateway, gateway::routes, login, WallClock::micros);
-            this.finder = new SentinelFinder(gateway);
+            this.gateway = gateway;
+            this.login = login;
             this.seeds = seeds;
+        }
+
+        private SentinelSurvey survey() {
+            if (survey == null) {
+                survey = new SentinelSurvey(gateway, gateway::routes, login, WallClock::micros);
+            }
+            return survey;
         }
 
         /** What is known without further questions. */
@@ -267,7 +275,7 @@ public record Connection(
 
         /** Takes the seeds for Sentinels; nothing if none of them is one. */
         SentinelReports ofSeeds() {
-            reports = survey.of(seeds, reports);
+            reports = survey().of(seeds, reports);
             isDone = !reports.isEmpty();
             return reports;
         }
@@ -277,16 +285,15 @@ public record Connection(
             boolean canBe = servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
             if (!isDone && canBe) {
                 isDone = true;
-                List<NodeAddress> found =
-                        finder.at(servers.stream().map(NodeObservation::address).toList());
-                reports = found.isEmpty() ? reports : survey.traced(found, reports);
+                reports = survey().around(
+                                servers.stream().map(NodeObservation::address).toList(), reports);
             }
             return reports;
         }
 
         /** Asks them once more. */
         SentinelReports again() {
-            reports = survey.of(List.of(), reports);
+            reports = survey().of(List.of(), reports);
             return reports;
         }
     }

@@ -9,13 +9,13 @@ import org.clusterarium.model.parse.ReportedVersion.Product;
 public enum KnownDefect {
     /**
      * CLUSTER MIGRATESLOTS puts writes that are acknowledged meanwhile in database 0 into the last database of the snapshot.
-     * Workaround: keys are moved by SETSLOT and MIGRATE, one database after the other, wherever there is more than one database.
+     * Workaround: keys are moved by SETSLOT and MIGRATE, one database after the other, if there is more than one database.
      * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-mixes-databases.sh.
      */
     DATABASES_MIXED(Product.VALKEY, 9, 0),
     /**
      * CLUSTER MIGRATION puts the function libraries of the source in the place of newer ones of the target.
-     * Workaround: keys are moved by SETSLOT and MIGRATE wherever libraries of the same name differ.
+     * Workaround: keys are moved by SETSLOT and MIGRATE if libraries of the same name differ.
      * Source: seen on Redis 8.6.3: findings/slot-migration-brings-old-functions-back.sh.
      */
     FUNCTIONS_REPLACED(Product.REDIS, 8, 4),
@@ -33,7 +33,7 @@ public enum KnownDefect {
     KEYS_HIDDEN(Product.REDIS, 8, 6),
     /**
      * While CLUSTER MIGRATION moves a slot, writes with MSETEX are acknowledged and do not reach the target.
-     * Workaround: keys are moved by SETSLOT and MIGRATE wherever the source or the target has run MSETEX.
+     * Workaround: keys are moved by SETSLOT and MIGRATE if the source or the target has run MSETEX.
      * Source: seen on Redis 8.6.3: findings/slot-migration-brings-old-prices-back.sh.
      */
     MSETEX_LOST(Product.REDIS, 8, 4),
@@ -57,13 +57,13 @@ public enum KnownDefect {
     SETSLOT_WAITS(Product.VALKEY, 8, 0),
     /**
      * CLUSTER MIGRATESLOTS makes a target that evicts keys give up all of its own for a slot that does not fit, and then fails.
-     * Workaround: keys are moved by SETSLOT and MIGRATE wherever the target evicts keys and could not hold all data of the source as well.
+     * Workaround: keys are moved by SETSLOT and MIGRATE if the target evicts keys and could not hold all data of the source as well.
      * Source: seen on Valkey 9.1.2: findings/slot-that-does-not-fit-empties-its-target.sh.
      */
     TARGET_EMPTIED(Product.VALKEY, 9, 0),
     /**
      * Of a transaction with a script in it, CLUSTER MIGRATESLOTS brings what the script did, and not the writes after it.
-     * Workaround: keys are moved by SETSLOT and MIGRATE wherever the source or the target has run both scripts and transactions.
+     * Workaround: keys are moved by SETSLOT and MIGRATE if the source or the target has run both scripts and transactions.
      * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-tears-transactions-apart.sh.
      */
     TRANSACTIONS_TORN(Product.VALKEY, 9, 0);

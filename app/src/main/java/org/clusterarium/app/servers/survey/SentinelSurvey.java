@@ -103,10 +103,16 @@ public final class SentinelSurvey {
         return new SentinelReports(withoutAliases(reports.values()));
     }
 
-    /** The same for Sentinels whose traces were found at a server: they are there, though none may answer here. */
-    public SentinelReports traced(Collection<NodeAddress> found, SentinelReports before) {
-        SentinelReports reports = of(found, before);
-        return reports.isEmpty()
+    /**
+     * Finds the Sentinels by their traces at these servers, and asks them. They count even if none of them answers here.
+     *
+     * @param servers where they are reached
+     * @return {@code before} if no server has met a Sentinel
+     */
+    public SentinelReports around(Collection<NodeAddress> servers, SentinelReports before) {
+        List<NodeAddress> found = new SentinelFinder(gateway).at(servers);
+        SentinelReports reports = found.isEmpty() ? before : of(found, before);
+        return reports.isEmpty() && !found.isEmpty()
                 ? new SentinelReports(found.stream()
                         .map(address -> SentinelReport.silent(address, Optional.empty()))
                         .toList())

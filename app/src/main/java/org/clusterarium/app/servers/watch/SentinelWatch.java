@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.Subscription;
 import org.clusterarium.app.servers.WorkGateway;
-import org.clusterarium.app.servers.survey.SentinelFinder;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.AddressMap;
@@ -184,8 +183,7 @@ public final class SentinelWatch implements AutoCloseable {
         } else if (servers.get().isEmpty()) {
             closed = true;
         } else {
-            List<NodeAddress> found = new SentinelFinder(gateway).at(servers.get());
-            latest = found.isEmpty() ? latest : survey.traced(found, latest);
+            latest = survey.around(servers.get(), latest);
         }
     }
 
