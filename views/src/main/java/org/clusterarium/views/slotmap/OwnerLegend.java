@@ -29,8 +29,10 @@ final class OwnerLegend extends Pane {
     private static final PseudoClass DROP = PseudoClass.getPseudoClass("drop");
     private static final PseudoClass MOVING = PseudoClass.getPseudoClass("moving");
     private static final double GAP_EM = 0.5;
-    /** More than fit in a line of the widest screen: every control costs time in every frame, also those that are not seen. */
-    private static final int MOST_CHIPS = 48;
+    /** No chip is narrower. Only those are made that may fit: each takes milliseconds to make and to style, also if it is not seen. */
+    private static final double NARROWEST_EM = 5;
+
+    private static final int FEWEST_CHIPS = 8;
 
     private final SlotMapViewModel viewModel;
     private final Messages messages;
@@ -42,6 +44,7 @@ final class OwnerLegend extends Pane {
     private List<SlotMove> moving = List.of();
     private DeploymentSnapshot seen = DeploymentSnapshot.EMPTY;
     private List<Owner> owners = List.of();
+    private int room;
 
     private record Owner(
             NodeId id, String name, String whole, int shard, int slots, boolean usable, int leaving, int coming) {}
@@ -69,7 +72,9 @@ final class OwnerLegend extends Pane {
     void update() {
         DeploymentSnapshot snapshot = viewModel.moment().snapshot().get();
         List<SlotMove> onTheWay = moves.get();
-        if (snapshot == seen && onTheWay == moving) {
+        int fitting = Math.max(
+                FEWEST_CHIPS, (int) (getWidth() / (NARROWEST_EM * more.getFont().getSize())));
+        if (snapshot == seen && onTheWay == moving && fitting <= room) {
             return;
         }
         seen = snapshot;
@@ -90,10 +95,11 @@ final class OwnerLegend extends Pane {
                         slots(SlotMove::source, node.id()),
                         slots(SlotMove::target, node.id())))
                 .toList();
-        if (!now.equals(owners)) {
+        if (!now.equals(owners) || fitting > room) {
             owners = now;
-            List<Node> chips = new ArrayList<>(
-                    now.stream().limit(MOST_CHIPS).map(this::chip).toList());
+            room = fitting;
+            List<Node> chips =
+                    new ArrayList<>(now.stream().limit(room).map(this::chip).toList());
             chips.add(more);
             getChildren().setAll(chips);
         }

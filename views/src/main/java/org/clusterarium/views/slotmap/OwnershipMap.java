@@ -34,12 +34,14 @@ public final class OwnershipMap {
     private final short[] ownerOf;
     private final byte[] stateOf;
     private final short[] peerOf;
+    private final int served;
 
     private OwnershipMap(List<Owner> owners, short[] ownerOf, byte[] stateOf, short[] peerOf) {
         this.owners = List.copyOf(owners);
         this.ownerOf = ownerOf;
         this.stateOf = stateOf;
         this.peerOf = peerOf;
+        served = countServed(stateOf);
     }
 
     /** @param shards shard number of a node, -1 for none */
@@ -143,6 +145,10 @@ public final class OwnershipMap {
 
     /** Slots that a living node serves, also open ones and those with two owners. */
     public int served() {
+        return served;
+    }
+
+    private static int countServed(byte[] stateOf) {
         int count = 0;
         for (byte state : stateOf) {
             if (state != SlotState.HOLE.ordinal() && state != SlotState.DOWN.ordinal()) {
