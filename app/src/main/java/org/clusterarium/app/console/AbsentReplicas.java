@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.storage.KnownServers;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.ReplicaFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.NodeInfo;
@@ -83,7 +83,7 @@ record AbsentReplicas(List<NodeAddress> cutOff, List<NodeAddress> silent) {
 
     List<Finding> findings() {
         return silent.stream()
-                .<Finding>map(server -> new ReplicaFinding.ReplicaMissing(server.hostAndPort()))
+                .<Finding>map(server -> new ServerFinding.ReplicaMissing(server.hostAndPort()))
                 .toList();
     }
 }

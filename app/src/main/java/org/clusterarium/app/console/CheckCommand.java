@@ -23,7 +23,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.ReplicaFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
@@ -77,7 +77,7 @@ final class CheckCommand extends ServerCommand {
         Result first = Result.of(connection);
         Result last = first;
         long deadline = System.nanoTime() + Connection.SETTLING_NANOS;
-        while (last.mayPass() && System.nanoTime() < deadline) {
+        while (last.isTransient() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(Connection.POLL_NANOS);
             last = first.again();
         }
@@ -119,7 +119,7 @@ final class CheckCommand extends ServerCommand {
         }
 
         /** Whether there is something wrong that may be gone in a moment, and nothing else. */
-        boolean mayPass() {
+        boolean isTransient() {
             List<Finding> wrong = findings.stream()
                     .filter(finding -> finding.state() != HealthState.HEALTHY)
                     .toList();
@@ -130,7 +130,7 @@ final class CheckCommand extends ServerCommand {
                             || finding instanceof Finding.AddressLost
                             || finding instanceof Finding.InHandshake
                             || finding instanceof Finding.LinkDown
-                            || finding instanceof ReplicaFinding.KeysHidden
+                            || finding instanceof ServerFinding.KeysHidden
                             || finding instanceof Finding.ReplicaLinkDown);
         }
     }

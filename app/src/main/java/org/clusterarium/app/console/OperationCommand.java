@@ -238,9 +238,9 @@ abstract class OperationCommand extends ServerCommand {
             }
             return planned;
         } catch (RefusedException refused) {
-            boolean mayPass = refused.reason().what() == PlanObstacle.NOT_WHOLE
+            boolean isTransient = refused.reason().what() == PlanObstacle.NOT_WHOLE
                     || refused.reason().what() == PlanObstacle.NO_MEMBER_YET;
-            if (!mayPass || System.nanoTime() > deadlineNanos) {
+            if (!isTransient || System.nanoTime() > deadlineNanos) {
                 throw refused;
             }
             return null;

@@ -58,7 +58,7 @@ final class SentinelCheckCommand extends ServerCommand {
                 connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name);
         Found found = Found.at(connection);
         long deadline = System.nanoTime() + SETTLING_NANOS;
-        while ((found.mayPass() || !connection.troubles().isEmpty()) && System.nanoTime() < deadline) {
+        while ((found.isTransient() || !connection.troubles().isEmpty()) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_NANOS);
             connection = connection.again();
             found = Found.at(connection);
@@ -113,7 +113,7 @@ final class SentinelCheckCommand extends ServerCommand {
             return new Found(reports, HealthCheck.check(Optional.of(survey.observation()), reports));
         }
 
-        boolean mayPass() {
+        boolean isTransient() {
             return findings.stream().anyMatch(finding -> finding.state() != HealthState.HEALTHY);
         }
     }

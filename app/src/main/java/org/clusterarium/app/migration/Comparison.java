@@ -129,7 +129,7 @@ final class Comparison implements AutoCloseable {
                 watched.clear();
             } catch (MigrationException e) {
                 watched.clear();
-                failure = e.mayPass() ? failure : Optional.of(e);
+                failure = e.isTransient() ? failure : Optional.of(e);
                 Pace.sleep(BETWEEN_SCANS_MILLIS);
             } catch (RuntimeException | OutOfMemoryError e) {
                 LoggerFactory.getLogger(Comparison.class).debug("The comparison has failed", e);

@@ -68,7 +68,7 @@ final class Direction implements AutoCloseable {
                 streams.await(IDLE_MILLIS);
             }
         } catch (MigrationException e) {
-            if (!e.mayPass()) {
+            if (!e.isTransient()) {
                 throw e;
             }
             progress.waitsFor(Optional.of(e.notice()));

@@ -319,7 +319,7 @@ final class Follower implements AutoCloseable {
         try {
             return Optional.of(question.get());
         } catch (MigrationException e) {
-            if (!e.mayPass()) {
+            if (!e.isTransient()) {
                 throw e;
             }
             return Optional.empty();

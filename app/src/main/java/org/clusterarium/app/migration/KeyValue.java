@@ -81,7 +81,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
             if (replies.get(i) instanceof NodeReply.Failure error) {
                 MigrationException refusal = MigrationException.answered(
                         master, questions(key, isExact).get(i).name(), error);
-                if (!refusal.mayPass()) {
+                if (!refusal.isTransient()) {
                     throw refusal;
                 }
                 return Optional.empty();

@@ -21,7 +21,7 @@ final class Libraries {
     static Map<String, String> at(Links links, NodeAddress server) {
         NodeReply reply = links.tryAsk(server, LIST);
         if (reply instanceof NodeReply.Failure error
-                && MigrationException.answered(server, "FUNCTION", error).mayPass()) {
+                && MigrationException.answered(server, "FUNCTION", error).isTransient()) {
             throw MigrationException.answered(server, "FUNCTION", error);
         }
         return ServerFeatures.libraries(reply);

@@ -138,13 +138,13 @@ public final class MigrationRun implements Migration {
                 wanted.done.complete(null);
             }
         } catch (MigrationException e) {
-            if (e.mayPass() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
+            if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
                 progress.note(e.notice());
                 wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
             } else {
                 request.set(null);
                 wanted.done.completeExceptionally(
-                        e.mayPass() && folder.record().switches() == before
+                        e.isTransient() && folder.record().switches() == before
                                 ? new MigrationException(
                                         Kind.SWITCH_FAILED, from.side().name())
                                 : e);
@@ -205,7 +205,7 @@ public final class MigrationRun implements Migration {
                 work.run();
                 return;
             } catch (MigrationException e) {
-                if (!e.mayPass() || progress.isStopping()) {
+                if (!e.isTransient() || progress.isStopping()) {
                     throw e;
                 }
                 progress.waitsFor(Optional.of(e.notice()));

@@ -244,7 +244,7 @@ final class Target implements AutoCloseable {
                 NodeReply.Failure cause = new NodeReply.Failure(error.message().replace(ABORTED, ""));
                 MigrationException why = MigrationException.answered(
                         masterOf(part), write.command().name(), cause);
-                if (why.mayPass() && (!isAtomic || i > 0)) {
+                if (why.isTransient() && (!isAtomic || i > 0)) {
                     return Optional.of(why);
                 } else if (isAtomic
                         && why.notice().kind() == Kind.REFUSED

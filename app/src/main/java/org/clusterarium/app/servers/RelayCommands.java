@@ -31,7 +31,7 @@ public final class RelayCommands {
             NodeCommand.of("COMMAND", "INFO", "watch", "cluster|setslot"),
             NodeCommand.of("EVAL", script("rights"), "0"));
 
-    /** To be asked before: {@link #withstands} takes the reply. Scripts of ours would count as those of clients ({@link KnownDefect#TRANSACTIONS_TORN}). */
+    /** To be asked before: {@link #versionSupportsRelay} takes the reply. Scripts of ours would count as those of clients ({@link KnownDefect#TRANSACTIONS_TORN}). */
     public static final NodeCommand FIRST_QUESTION = NodeCommand.of("INFO", "server");
 
     private static final byte[] READ = bytes(script("read"));
@@ -39,6 +39,7 @@ public final class RelayCommands {
     private static final byte[] EVAL = bytes("EVAL");
     private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());
     private static final byte[] FOREVER = bytes("0");
+    private static final byte[] NO_KEYS = bytes("0");
     private static final byte[] GONE = {};
 
     private RelayCommands() {}
@@ -52,7 +53,7 @@ public final class RelayCommands {
     }
 
     /** Whether its version can take part at all. Java nodes could, but labs are there to show MIGRATE and ASK. */
-    public static boolean withstands(NodeReply info) {
+    public static boolean versionSupportsRelay(NodeReply info) {
         InfoReply server = InfoReply.of(info);
         return server.text("clusterarium_version").isEmpty()
                 && ReportedVersion.of(server)
@@ -129,7 +130,7 @@ public final class RelayCommands {
                         one.keys().stream()));
         return List.of(
                 NodeCommand.of("MULTI"),
-                eval(RELEASE, Stream.concat(Stream.of(FOREVER, bytes(owner.value())), slots)),
+                eval(RELEASE, Stream.concat(Stream.of(NO_KEYS, bytes(owner.value())), slots)),
                 NodeCommand.of("EXEC"));
     }
 

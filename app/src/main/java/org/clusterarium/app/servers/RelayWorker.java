@@ -87,7 +87,7 @@ final class RelayWorker implements AutoCloseable {
 
     private static boolean canTakePart(DirectSocket node) throws IOException {
         return node.roundTripNanos() < NEAR_NANOS
-                && RelayCommands.withstands(node.ask(RelayCommands.FIRST_QUESTION))
+                && RelayCommands.versionSupportsRelay(node.ask(RelayCommands.FIRST_QUESTION))
                 && RelayCommands.shownBy(ask(node, RelayCommands.QUESTIONS));
     }
 

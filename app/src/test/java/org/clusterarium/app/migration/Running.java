@@ -34,7 +34,7 @@ final class Running implements AutoCloseable {
                 started.set(desk.start(desk.preview(), Set.of(accepted), 0));
                 return true;
             } catch (MigrationException e) {
-                assertThat(e.mayPass()).as(e.getMessage()).isTrue();
+                assertThat(e.isTransient()).as(e.getMessage()).isTrue();
                 return false;
             }
         });

@@ -110,9 +110,9 @@ class RelayCommandsTest {
         NodeReply setslot = list("cluster|setslot", new NodeReply.Whole(-4), list("admin", "stale"));
         NodeReply ok = NodeReply.Text.of("OK");
         assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), ok))).isTrue();
-        assertThat(RelayCommands.withstands(redis)).isTrue();
-        assertThat(RelayCommands.withstands(valkey)).isFalse();
-        assertThat(RelayCommands.withstands(
+        assertThat(RelayCommands.versionSupportsRelay(redis)).isTrue();
+        assertThat(RelayCommands.versionSupportsRelay(valkey)).isFalse();
+        assertThat(RelayCommands.versionSupportsRelay(
                         NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
                 .isFalse();
         assertThat(RelayCommands.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))

@@ -60,8 +60,8 @@ public sealed interface Finding {
     /** Kinds with a page of their own. */
     sealed interface OfSentinels extends Finding permits SentinelFinding {}
 
-    /** Kinds about masters and their replicas that have a file of their own. */
-    sealed interface OfReplicas extends Finding permits ReplicaFinding {}
+    /** Kinds about single servers. They have a file of their own. */
+    sealed interface OfServers extends Finding permits ServerFinding {}
 
     /** How bad a finding is. */
     enum Severity {

@@ -83,7 +83,7 @@ public final class HealthCheck {
             List<Finding> findings, ClusterObservation observation, ClusterTopology merged) {
         List<Finding> silent = MembershipCheck.silentMasters(observation, merged);
         Set<NodeId> masters = silent.stream()
-                .map(finding -> ((ReplicaFinding.MasterSilent) finding).master())
+                .map(finding -> ((ServerFinding.MasterSilent) finding).master())
                 .collect(Collectors.toSet());
         return Stream.concat(
                         silent.stream(),
@@ -132,7 +132,7 @@ public final class HealthCheck {
                 .filter(master -> servers.facts().containsKey(master)
                         && !servers.settingsOf(master).isEmpty()
                         && !merged.replicasOf(master).isEmpty())
-                .<Finding>map(ReplicaFinding.NoAutomaticFailover::new)
+                .<Finding>map(ServerFinding.NoAutomaticFailover::new)
                 .toList();
     }
 }

@@ -207,7 +207,7 @@ public final class MembershipCheck {
                 .map(ClusterNode::id)
                 .toList();
         if (!nameless.isEmpty()) {
-            findings.add(new ReplicaFinding.HostnamesMissing(nameless));
+            findings.add(new ServerFinding.HostnamesMissing(nameless));
         }
         nodes.forEach((address, sharing) -> {
             if (sharing.size() > 1) {
@@ -255,7 +255,7 @@ public final class MembershipCheck {
                     : replicas.stream()
                             .noneMatch(replica -> observation.factsOf(replica).masterLinkUp());
             if (isLost || master.has(NodeFlag.PFAIL)) {
-                findings.add(new ReplicaFinding.MasterSilent(
+                findings.add(new ServerFinding.MasterSilent(
                         master.id(),
                         canElect ? replicas : List.of(),
                         silence(replicas, observation),

@@ -42,7 +42,7 @@ public final class PlacementCheck {
         if (isReplicated && voters.size() < FEWEST) {
             findings = Stream.concat(
                             findings.stream().filter(finding -> !(finding instanceof Finding.MajorityOnOneHost)),
-                            Stream.of(new ReplicaFinding.FewMasters(voters.size())))
+                            Stream.of(new ServerFinding.FewMasters(voters.size())))
                     .toList();
         }
         Set<String> hosts = topology.nodes().stream()
@@ -92,7 +92,7 @@ public final class PlacementCheck {
     private void checkReplicas() {
         for (ClusterNode master : servingMasters()) {
             List<ClusterNode> replicas = topology.replicasOf(master.id()).stream()
-                    .filter(replica -> isCover(replica, master))
+                    .filter(replica -> canTakeOver(replica, master))
                     .toList();
             String host = hostOf.apply(master);
             List<ClusterNode> beside = replicas.stream()
@@ -111,7 +111,7 @@ public final class PlacementCheck {
     }
 
     /** Its flag says only what it was told to be: one whose link to a living master is down has old data, and one may be forbidden to take over. */
-    private boolean isCover(ClusterNode replica, ClusterNode master) {
+    private boolean canTakeOver(ClusterNode replica, ClusterNode master) {
         boolean isCutOff = master.isUsable()
                 && !facts.getOrDefault(replica.id(), NodeFacts.UNKNOWN).masterLinkUp();
         return !replica.has(NodeFlag.FAIL)

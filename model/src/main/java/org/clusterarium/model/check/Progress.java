@@ -48,7 +48,7 @@ public final class Progress {
         // the first copy of a new replica may just have begun
         int usual = copied ? 0 : 1;
         return before.started() > 0 && after.started() - before.started() > usual
-                ? ReplicaFinding.CopyRepeats.of(replica, master, now)
+                ? ServerFinding.CopyRepeats.of(replica, master, now)
                 : finding;
     }
 

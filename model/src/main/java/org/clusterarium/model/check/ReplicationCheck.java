@@ -39,14 +39,14 @@ final class ReplicationCheck {
             NodeFacts known = facts.getOrDefault(master, NodeFacts.UNKNOWN);
             boolean isTooOld = !RdbVersions.canCopy(own.version(), known.version());
             if (isTooOld) {
-                findings.add(new ReplicaFinding.ReplicaTooOld(
+                findings.add(new ServerFinding.ReplicaTooOld(
                         replica.id(),
                         ReportedVersion.words(own.version()),
                         master,
                         ReportedVersion.words(known.version())));
             }
             if (own.isTooSmallFor(known)) {
-                findings.add(new ReplicaFinding.ReplicaTooSmall(
+                findings.add(new ServerFinding.ReplicaTooSmall(
                         replica.id(), master, own.maxMemoryBytes(), known.usedMemoryBytes()));
             }
             if (!own.masterLinkUp()) {
@@ -69,7 +69,7 @@ final class ReplicationCheck {
     /** A master that has begun more copies than its replicas need, and has little room for what clients write meanwhile, will most likely begin again. */
     private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
         NodeFacts masters = observation.factsOf(master);
-        ReplicaFinding.CopyRepeats repeats = ReplicaFinding.CopyRepeats.of(replica, master, observation);
+        ServerFinding.CopyRepeats repeats = ServerFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
         if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * USUAL_COPIES) {
             return repeats;
@@ -156,12 +156,12 @@ final class ReplicationCheck {
                 int wanted = WriteCheck.wantedReplicas(own);
                 // if the master asks for as many, the finding is about the master
                 if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
-                    findings.add(new ReplicaFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
+                    findings.add(new ServerFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
                 }
                 List<String> missing = missingUsers(masters, own);
                 if (!missing.isEmpty()) {
-                    findings.add(new ReplicaFinding.ReplicaLacksUsers(
-                            replica.id(), master.id(), String.join(", ", missing)));
+                    findings.add(
+                            new ServerFinding.ReplicaLacksUsers(replica.id(), master.id(), String.join(", ", missing)));
                 }
             }
         }

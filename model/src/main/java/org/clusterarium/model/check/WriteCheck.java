@@ -52,14 +52,14 @@ public final class WriteCheck {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!untold.isEmpty()) {
-            check.findings.add(new ReplicaFinding.FiguresHidden(untold));
+            check.findings.add(new ServerFinding.FiguresHidden(untold));
         }
         observation.facts().forEach((node, facts) -> {
             if (facts.hiddenKeys() > 0) {
-                check.findings.add(new ReplicaFinding.KeysHidden(node, facts.hiddenKeys()));
+                check.findings.add(new ServerFinding.KeysHidden(node, facts.hiddenKeys()));
             }
             facts.repeatedImport()
-                    .ifPresent(repeated -> check.findings.add(new ReplicaFinding.ImportRepeats(
+                    .ifPresent(repeated -> check.findings.add(new ServerFinding.ImportRepeats(
                             node, repeated.slots(), repeated.attempts(), repeated.reason(), repeated.task())));
             boolean isMaster = merged.node(node).filter(ClusterNode::isMaster).isPresent();
             if (facts.obstacles().contains(WriteObstacle.LOADING)) {
@@ -68,7 +68,7 @@ public final class WriteCheck {
                         .ifPresent(check.findings::add);
             }
             if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
-                check.findings.add(new ReplicaFinding.ClientsAlmostFull(node));
+                check.findings.add(new ServerFinding.ClientsAlmostFull(node));
             }
             check.checkDisk(node, facts, isMaster);
             if (isMaster) {
@@ -115,7 +115,7 @@ public final class WriteCheck {
         if (refusals.contains(WriteObstacle.REPLICAS)) {
             findings.add(new Finding.TooFewReplicas(master));
         } else if (facts.goodReplicas() > 0 && facts.goodReplicas() == wantedReplicas(observation.settingsOf(master))) {
-            findings.add(new ReplicaFinding.NoSpareReplica(master, facts.goodReplicas()));
+            findings.add(new ServerFinding.NoSpareReplica(master, facts.goodReplicas()));
         }
         if (refusals.contains(WriteObstacle.PAUSED)) {
             findings.add(new Finding.ClientsPaused(master));
@@ -189,6 +189,6 @@ public final class WriteCheck {
     private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {
         // it becomes the end of a sentence
         String words = error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
-        return new ReplicaFinding.RefusesCommands(node.id(), words, topology.isServing(node));
+        return new ServerFinding.RefusesCommands(node.id(), words, topology.isServing(node));
     }
 }

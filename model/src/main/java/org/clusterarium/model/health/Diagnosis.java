@@ -12,7 +12,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.ReplicaFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
@@ -152,7 +152,7 @@ public record Diagnosis(
                 case Finding.ReplicaLinkDown f -> away.contains(f.replica());
                 case Finding.ReplicaCopies f -> away.contains(f.replica());
                 case Finding.ReplicaLags f -> away.contains(f.replica());
-                case ReplicaFinding.CopyRepeats f -> away.contains(f.replica());
+                case ServerFinding.CopyRepeats f -> away.contains(f.replica());
                 case Finding.MasterWithoutReplica f ->
                     cluster.replicasOf(f.master()).stream().anyMatch(replica -> away.contains(replica.id()));
                 case Finding.MajorityOnOneHost f -> maintains;

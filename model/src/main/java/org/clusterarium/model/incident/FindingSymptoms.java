@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerFinding;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
@@ -23,7 +23,7 @@ final class FindingSymptoms {
             Finding.ClusterDown.class,
             Finding.NodeFailed.class,
             Finding.NodeSuspected.class,
-            ReplicaFinding.MasterSilent.class,
+            ServerFinding.MasterSilent.class,
             Finding.NotAsked.class,
             Finding.MasterWithoutReplica.class,
             Finding.NoMaster.class,

@@ -47,7 +47,7 @@ public final class MigrationException extends RuntimeException {
     }
 
     /** Whether trying again can help. */
-    public boolean mayPass() {
+    public boolean isTransient() {
         return notice.kind().level() == Notice.Level.WAIT;
     }
 }

@@ -111,7 +111,7 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     }
 
     /** Whether what the server said may be otherwise in a moment. */
-    public static boolean mayPass(String complaint) {
+    public static boolean isTransient(String complaint) {
         String words = complaint.toLowerCase(Locale.ROOT);
         return PASSING.stream().anyMatch(words::contains);
     }

@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reshard sends for one slot, unless the servers move it by themselves ({@link AtomicMove}). A state machine: {@link #next} has every command, and
+ * What a reshard sends for one slot, unless the servers move it by themselves ({@link AtomicMove}). A state machine: {@link #next} has the commands, and
  * {@link #answered} takes the replies. The order keeps every key where clients find it ({@code redis-cli.c}, clusterManagerMoveSlot):
  *
  * <ol>
@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code CLUSTER SETSLOT NODE} to the target first, so that the slot always has an owner. Then to the source, then to the other masters.
  * </ol>
  *
- * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. Every command may be repeated, so a lost reply does no harm.
+ * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. {@code RelayCommands} of {@code app} has its commands.
+ * Every command may be repeated, so a lost reply does no harm.
  */
 public final class SlotMigration {
     private enum Phase {

@@ -8,7 +8,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.ReplicaBuffer;
-import org.clusterarium.model.check.ReplicaFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -24,8 +24,8 @@ final class BufferRepair {
 
     BufferRepair(ClusterObservation observation) {
         HealthCheck.check(observation).stream()
-                .filter(ReplicaFinding.CopyRepeats.class::isInstance)
-                .map(ReplicaFinding.CopyRepeats.class::cast)
+                .filter(ServerFinding.CopyRepeats.class::isInstance)
+                .map(ServerFinding.CopyRepeats.class::cast)
                 .filter(finding -> finding.overflows() > 0 || finding.bufferBytes() > 0)
                 .forEach(finding -> repair(finding, observation));
     }
@@ -39,7 +39,7 @@ final class BufferRepair {
     }
 
     /** The replica has the same trouble with its own replicas when it has taken over. */
-    private void repair(ReplicaFinding.CopyRepeats finding, ClusterObservation observation) {
+    private void repair(ServerFinding.CopyRepeats finding, ClusterObservation observation) {
         long data = observation.factsOf(finding.master()).usedMemoryBytes();
         for (NodeId node : new TreeSet<>(List.of(finding.master(), finding.replica()))) {
             Optional<PlanStep> step =

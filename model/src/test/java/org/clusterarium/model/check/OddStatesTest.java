@@ -126,7 +126,7 @@ class OddStatesTest {
                 .isEmpty();
         assertThat(check(HEALTHY, Map.of(id(3), NodeFacts.of(NodeInfo.parse(""), true))))
                 .containsExactly(
-                        new Finding.ClusterDown(List.of(id(3))), new ReplicaFinding.FiguresHidden(List.of(id(3))));
+                        new Finding.ClusterDown(List.of(id(3))), new ServerFinding.FiguresHidden(List.of(id(3))));
     }
 
     @Test
@@ -164,7 +164,7 @@ class OddStatesTest {
     @Test
     void aServerThatSaysWhyItRefusesThisProgramRefusesAllClients() {
         assertThat(ofFirstMaster("role:master\r\nloading:1\r\n"))
-                .containsExactly(new ReplicaFinding.RefusesCommands(id(0), "LOADING", true));
+                .containsExactly(new ServerFinding.RefusesCommands(id(0), "LOADING", true));
         List<Finding> silent = List.of(new Finding.NotAsked(id(0)), new Finding.NotAsked(id(3)));
         List<Finding> told = WriteCheck.withRefusals(
                 silent,
@@ -176,8 +176,8 @@ class OddStatesTest {
         assertThat(told)
                 .containsExactly(
                         new Finding.NotAsked(id(3)),
-                        new ReplicaFinding.RefusesCommands(id(0), "LOADING Redis is loading", true));
-        assertThat(new ReplicaFinding.RefusesCommands(id(3), "", false).state()).isEqualTo(HealthState.AT_RISK);
+                        new ServerFinding.RefusesCommands(id(0), "LOADING Redis is loading", true));
+        assertThat(new ServerFinding.RefusesCommands(id(3), "", false).state()).isEqualTo(HealthState.AT_RISK);
     }
 
     @Test
@@ -189,7 +189,7 @@ class OddStatesTest {
                         HEALTHY,
                         List.of(new Trouble(reached, TroubleKind.BUSY, "BUSY Redis is busy", 0)),
                         new AddressMap(List.of(new AddressMap.Entry(Optional.empty(), announced, reached)))))
-                .containsExactly(new ReplicaFinding.RefusesCommands(id(0), "BUSY Redis is busy", true));
+                .containsExactly(new ServerFinding.RefusesCommands(id(0), "BUSY Redis is busy", true));
     }
 
     private static Trouble trouble(NodeId node, TroubleKind kind, String detail) {
@@ -198,14 +198,14 @@ class OddStatesTest {
 
     @Test
     void twoMastersAreTooFew() {
-        assertThat(check(Clusters.fresh(2, 0, 1), Map.of())).containsExactly(new ReplicaFinding.FewMasters(2));
-        assertThat(check(Clusters.fresh(1, 0, 2), Map.of())).contains(new ReplicaFinding.FewMasters(1));
+        assertThat(check(Clusters.fresh(2, 0, 1), Map.of())).containsExactly(new ServerFinding.FewMasters(2));
+        assertThat(check(Clusters.fresh(1, 0, 2), Map.of())).contains(new ServerFinding.FewMasters(1));
     }
 
     @Test
     void clientsThatAreSentToHostNamesNeedThem() {
         assertThat(ofFirstMaster("role:master\r\n", Map.of("cluster-preferred-endpoint-type", "hostname")))
-                .containsExactly(new ReplicaFinding.HostnamesMissing(
+                .containsExactly(new ServerFinding.HostnamesMissing(
                         HEALTHY.nodes().stream().map(ClusterNode::id).toList()));
         assertThat(ofFirstMaster("role:master\r\n", Map.of("cluster-preferred-endpoint-type", "ip")))
                 .isEmpty();
@@ -216,7 +216,7 @@ class OddStatesTest {
         String taken = "role:master\r\nmaxclients:100\r\nconnected_clients:70\r\n";
         assertThat(ofFirstMaster(taken + "cluster_connections:10\r\n")).isEmpty();
         assertThat(ofFirstMaster(taken + "cluster_connections:20\r\n"))
-                .containsExactly(new ReplicaFinding.ClientsAlmostFull(id(0)));
+                .containsExactly(new ServerFinding.ClientsAlmostFull(id(0)));
     }
 
     @Test
@@ -227,7 +227,7 @@ class OddStatesTest {
         String oneReplica = "role:master\r\nmin_slaves_good_slaves:1\r\n";
         assertThat(ofFirstMaster(oneReplica, Map.of("min-replicas-to-write", "1")))
                 .describedAs("its only replica must not fail")
-                .containsExactly(new ReplicaFinding.NoSpareReplica(id(0), 1));
+                .containsExactly(new ServerFinding.NoSpareReplica(id(0), 1));
         assertThat(ofFirstMaster("role:master\r\nmin_slaves_good_slaves:2\r\n", Map.of("min-replicas-to-write", "1")))
                 .isEmpty();
         assertThat(ofFirstMaster(oneReplica, Map.of("min-replicas-to-write", "2")))

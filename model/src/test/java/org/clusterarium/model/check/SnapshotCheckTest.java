@@ -68,7 +68,7 @@ class SnapshotCheckTest {
 
     @Test
     void whereAMasterHidesItsSettingsNoSentinelIsMissed() {
-        Finding missed = new ReplicaFinding.NoAutomaticFailover(M1);
+        Finding missed = new ServerFinding.NoAutomaticFailover(M1);
         assertThat(unwatched(Map.of("maxmemory", "0"))).contains(missed);
         assertThat(unwatched(Map.of())).doesNotContain(missed);
     }

@@ -85,7 +85,7 @@ class TroubledClustersTest {
     void aMasterThatHasJustDiedIsAnOutageAndItsReplicaIsNamed() {
         NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         List<Finding> findings = check(views(HEALTHY, Set.of(id(0))), Map.of(id(3), lost), TIMEOUT);
-        assertThat(findings).containsExactly(new ReplicaFinding.MasterSilent(id(0), List.of(id(3)), 2, 24));
+        assertThat(findings).containsExactly(new ServerFinding.MasterSilent(id(0), List.of(id(3)), 2, 24));
         assertThat(findings.getFirst().state()).isEqualTo(HealthState.OUTAGE);
     }
 
@@ -98,8 +98,8 @@ class TroubledClustersTest {
         NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         assertThat(check(views(suspected, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
                 .contains(
-                        new ReplicaFinding.MasterSilent(id(0), List.of(), 2, 0),
-                        new ReplicaFinding.MasterSilent(id(1), List.of(), 2, 0));
+                        new ServerFinding.MasterSilent(id(0), List.of(), 2, 0),
+                        new ServerFinding.MasterSilent(id(1), List.of(), 2, 0));
     }
 
     @Test
@@ -107,14 +107,14 @@ class TroubledClustersTest {
         ClusterTopology suspected =
                 Clusters.change(Clusters.fresh(3, 0, 0), id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL));
         assertThat(check(views(suspected, Set.of(id(0))), Map.of(), Map.of()))
-                .contains(new ReplicaFinding.MasterSilent(id(0), List.of(), 0, 0));
+                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 0, 0));
     }
 
     @Test
     void aDeadMasterWithoutReplicaIsAnOutageBeforeItIsSuspected() {
         ClusterTopology three = Clusters.fresh(3, 0, 0);
         assertThat(check(views(three, Set.of(id(0))), Map.of(), Map.of()))
-                .doesNotHaveAnyElementsOfTypes(ReplicaFinding.MasterSilent.class);
+                .doesNotHaveAnyElementsOfTypes(ServerFinding.MasterSilent.class);
         ClusterTopology lost = Clusters.change(
                 three,
                 id(0),
@@ -131,7 +131,7 @@ class TroubledClustersTest {
                         node.slots(),
                         List.of()));
         assertThat(check(views(lost, Set.of(id(0))), Map.of(), Map.of()))
-                .contains(new ReplicaFinding.MasterSilent(id(0), List.of(), 0, 0));
+                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 0, 0));
     }
 
     @Test
@@ -151,7 +151,7 @@ class TroubledClustersTest {
                 id(1), new NodeFacts(9, 2_000, 0, 0, true),
                 id(4), new NodeFacts(9, 900, 3_000, 0, true));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of()))
-                .containsExactly(new ReplicaFinding.ReplicaTooSmall(id(3), id(0), 1_000, 2_000));
+                .containsExactly(new ServerFinding.ReplicaTooSmall(id(3), id(0), 1_000, 2_000));
     }
 
     @Test
@@ -181,7 +181,7 @@ class TroubledClustersTest {
                 id(4), info("redis_version:8.6.3\r\nrole:slave\r\nmaster_link_status:up\r\n"));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of()))
                 .containsExactly(
-                        new ReplicaFinding.ReplicaTooOld(id(3), "Redis 7.0.15", id(0), "Redis 8.6.3"),
+                        new ServerFinding.ReplicaTooOld(id(3), "Redis 7.0.15", id(0), "Redis 8.6.3"),
                         new Finding.ConfigurationDiffers(
                                 "version",
                                 Map.of("Redis 7.0.15", List.of(id(1), id(3)), "Redis 8.6.3", List.of(id(0), id(4)))));
@@ -196,8 +196,7 @@ class TroubledClustersTest {
                         id(0), info("role:master\r\nsync_full:8\r\nclient_output_buffer_limit_disconnections:7\r\n"),
                         id(3), info("role:slave\r\nmaster_link_status:down\r\n")),
                 Map.of("client-output-buffer-limit", limits));
-        assertThat(HealthCheck.check(observation))
-                .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
+        assertThat(HealthCheck.check(observation)).contains(new ServerFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
         ClusterObservation older = observation(
                 views(HEALTHY, Set.of()),
                 Map.of(
@@ -208,7 +207,7 @@ class TroubledClustersTest {
                 Map.of("client-output-buffer-limit", limits));
         assertThat(HealthCheck.check(older))
                 .describedAs("redis 7.0 does not count how often it hung up")
-                .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 8, 0, 1 << 20));
+                .contains(new ServerFinding.CopyRepeats(id(3), id(0), 8, 0, 1 << 20));
         String more = "replica 268435456 268435456 60";
         assertThat(fix(observation).steps())
                 .contains(
@@ -233,7 +232,7 @@ class TroubledClustersTest {
 
         ClusterObservation anew = copying(6, 500);
         assertThat(Progress.judge(HealthCheck.check(anew), first, anew))
-                .contains(new ReplicaFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
+                .contains(new ServerFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
     }
 
     @Test
@@ -286,7 +285,7 @@ class TroubledClustersTest {
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
         NodeFacts hiding = new NodeFacts(500, 0, 0, 0, true).closer(0, false, Set.of(), 0, 500, Optional.empty());
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
-        assertThat(HealthCheck.check(half)).contains(new ReplicaFinding.KeysHidden(id(4), 500));
+        assertThat(HealthCheck.check(half)).contains(new ServerFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
         ClusterObservation closed = observation(views(failedOver, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(fix(closed).steps())

@@ -41,8 +41,8 @@ class ServerTaskTest {
         assertThat(PUSH.find(tasks, Set.of())).map(ServerTask::name).contains("t2");
         ServerTask before = PUSH.find(tasks, Set.of("t2")).orElseThrow();
         assertThat(before.state()).isEqualTo(ServerTask.State.FAILED);
-        assertThat(AtomicMove.mayPass(before.message())).isTrue();
-        assertThat(AtomicMove.mayPass("Ran out of memory (OOM) during slot import"))
+        assertThat(AtomicMove.isTransient(before.message())).isTrue();
+        assertThat(AtomicMove.isTransient("Ran out of memory (OOM) during slot import"))
                 .isFalse();
         assertThat(PUSH.find(tasks, Set.of("t1", "t2"))).isEmpty();
         SlotSet others = SlotSet.of(new SlotRange(0, 9));

@@ -3,8 +3,8 @@ package org.clusterarium.views.words;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /** The nodes and slots that a finding is about. */
@@ -55,7 +55,7 @@ public final class Evidence {
             case Finding.ReplicaCopies f -> List.of(f.replica(), f.master());
             case Finding.AddressShared f -> f.nodes();
             case Finding.OperationUnfinished f -> List.of();
-            case ReplicaFinding f -> replicas(f);
+            case ServerFinding f -> replicas(f);
             case Finding.ReplicaRefusesWrites f -> List.of(f.replica(), f.master());
             case Finding.DiskRefused f -> List.of(f.node());
             case Finding.TooFewReplicas f -> List.of(f.master());
@@ -75,24 +75,24 @@ public final class Evidence {
         };
     }
 
-    private static List<NodeId> replicas(ReplicaFinding finding) {
+    private static List<NodeId> replicas(ServerFinding finding) {
         return switch (finding) {
-            case ReplicaFinding.MasterSilent f -> List.of(f.master());
-            case ReplicaFinding.CopyRepeats f -> List.of(f.replica(), f.master());
-            case ReplicaFinding.ImportRepeats f -> List.of(f.node());
-            case ReplicaFinding.KeysHidden f -> List.of(f.node());
-            case ReplicaFinding.NoAutomaticFailover f -> List.of(f.master());
-            case ReplicaFinding.RefusesCommands f -> List.of(f.node());
-            case ReplicaFinding.FiguresHidden f -> f.nodes();
-            case ReplicaFinding.FewMasters f -> List.of();
-            case ReplicaFinding.NoSpareReplica f -> List.of(f.master());
-            case ReplicaFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
-            case ReplicaFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
-            case ReplicaFinding.HostnamesMissing f -> f.nodes();
-            case ReplicaFinding.ClientsAlmostFull f -> List.of(f.node());
-            case ReplicaFinding.ReplicaMissing f -> List.of();
-            case ReplicaFinding.ReplicaTooSmall f -> List.of(f.replica(), f.master());
-            case ReplicaFinding.ReplicaTooOld f -> List.of(f.replica(), f.master());
+            case ServerFinding.MasterSilent f -> List.of(f.master());
+            case ServerFinding.CopyRepeats f -> List.of(f.replica(), f.master());
+            case ServerFinding.ImportRepeats f -> List.of(f.node());
+            case ServerFinding.KeysHidden f -> List.of(f.node());
+            case ServerFinding.NoAutomaticFailover f -> List.of(f.master());
+            case ServerFinding.RefusesCommands f -> List.of(f.node());
+            case ServerFinding.FiguresHidden f -> f.nodes();
+            case ServerFinding.FewMasters f -> List.of();
+            case ServerFinding.NoSpareReplica f -> List.of(f.master());
+            case ServerFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
+            case ServerFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
+            case ServerFinding.HostnamesMissing f -> f.nodes();
+            case ServerFinding.ClientsAlmostFull f -> List.of(f.node());
+            case ServerFinding.ReplicaMissing f -> List.of();
+            case ServerFinding.ReplicaTooSmall f -> List.of(f.replica(), f.master());
+            case ServerFinding.ReplicaTooOld f -> List.of(f.replica(), f.master());
         };
     }
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.ReplicaFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -232,7 +232,7 @@ public final class FindingWords {
             case Finding.ReplicaCopies f -> of(node(f.replica()), node(f.master()));
             case Finding.AddressShared f -> of(ids(f.nodes()), f.address());
             case Finding.OperationUnfinished f -> of(f.operation(), f.isUnderWay() ? 1 : 0);
-            case ReplicaFinding f -> ofReplicas(f);
+            case ServerFinding f -> ofReplicas(f);
             case Finding.ReplicaRefusesWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.count(f.errors()));
             case Finding.DiskRefused f -> of(node(f.node()), f.refusesWrites() ? 1 : 0);
@@ -259,37 +259,37 @@ public final class FindingWords {
         return listed(nodes.stream().map(NodeId::shortForm).toList());
     }
 
-    private Object[] ofReplicas(ReplicaFinding finding) {
+    private Object[] ofReplicas(ServerFinding finding) {
         return switch (finding) {
-            case ReplicaFinding.MasterSilent f ->
+            case ServerFinding.MasterSilent f ->
                 of(node(f.master()), f.seconds(), f.replicas().size(), nodes(f.replicas()), f.withinSeconds());
-            case ReplicaFinding.CopyRepeats f ->
+            case ServerFinding.CopyRepeats f ->
                 of(
                         node(f.replica()),
                         node(f.master()),
                         quantities.count(f.copies()),
                         f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
                         quantities.bytes(f.bufferBytes()));
-            case ReplicaFinding.NoAutomaticFailover f -> of(node(f.master()));
-            case ReplicaFinding.RefusesCommands f -> of(node(f.node()), f.error());
-            case ReplicaFinding.FiguresHidden f -> of(nodes(f.nodes()));
-            case ReplicaFinding.FewMasters f -> of(f.masters());
-            case ReplicaFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
-            case ReplicaFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
-            case ReplicaFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
-            case ReplicaFinding.HostnamesMissing f -> of(nodes(f.nodes()));
-            case ReplicaFinding.ClientsAlmostFull f -> of(node(f.node()));
-            case ReplicaFinding.ImportRepeats f ->
+            case ServerFinding.NoAutomaticFailover f -> of(node(f.master()));
+            case ServerFinding.RefusesCommands f -> of(node(f.node()), f.error());
+            case ServerFinding.FiguresHidden f -> of(nodes(f.nodes()));
+            case ServerFinding.FewMasters f -> of(f.masters());
+            case ServerFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
+            case ServerFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
+            case ServerFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
+            case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));
+            case ServerFinding.ClientsAlmostFull f -> of(node(f.node()));
+            case ServerFinding.ImportRepeats f ->
                 of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), client(f.node()), f.task());
-            case ReplicaFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
-            case ReplicaFinding.ReplicaMissing f -> of(f.address());
-            case ReplicaFinding.ReplicaTooSmall f ->
+            case ServerFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
+            case ServerFinding.ReplicaMissing f -> of(f.address());
+            case ServerFinding.ReplicaTooSmall f ->
                 of(
                         node(f.replica()),
                         quantities.bytes(f.maxMemoryBytes()),
                         node(f.master()),
                         quantities.bytes(f.usedBytes()));
-            case ReplicaFinding.ReplicaTooOld f ->
+            case ServerFinding.ReplicaTooOld f ->
                 of(node(f.replica()), f.version(), node(f.master()), f.versionOfMaster());
         };
     }

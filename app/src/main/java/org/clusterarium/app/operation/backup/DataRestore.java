@@ -157,8 +157,8 @@ public final class DataRestore {
 
     private void waitFor(Reason trouble, long sinceNanos) throws IOException {
         Reason why = PASSING.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
-        boolean mayPass = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Failure(trouble.text()));
-        if (!mayPass || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
+        boolean isTransient = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Failure(trouble.text()));
+        if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
             throw new RefusedException(why);
         }
         awaited = Optional.of(why);

@@ -128,8 +128,8 @@ public final class Rights {
         boolean couldDo = ends.stream()
                 .allMatch(end -> context.gateway()
                         .sendAll(end, List.of(RelayCommands.FIRST_QUESTION, RelayCommands.QUESTIONS.get(0)))
-                        .thenApply(
-                                told -> RelayCommands.withstands(told.get(0)) && RelayCommands.isPossible(told.get(1)))
+                        .thenApply(told -> RelayCommands.versionSupportsRelay(told.get(0))
+                                && RelayCommands.isPossible(told.get(1)))
                         .exceptionally(refused -> false)
                         .toCompletableFuture()
                         .join());

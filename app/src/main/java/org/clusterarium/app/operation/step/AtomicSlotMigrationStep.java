@@ -178,7 +178,7 @@ final class AtomicSlotMigrationStep extends NodeStep {
                 if (reply instanceof NodeReply.Failure refused) {
                     mayRun = false;
                     Reason refusal = why(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), said(refused));
-                    if (AtomicMove.mayPass(refused.message())) {
+                    if (AtomicMove.isTransient(refused.message())) {
                         again(this::begin, refusal);
                     } else {
                         fail(refusal);
@@ -252,7 +252,8 @@ final class AtomicSlotMigrationStep extends NodeStep {
                             .toList());
             if (ServerTask.list(reply).stream().anyMatch(one -> one.name().equals(ours.name()) && one.isUnreadable())) {
                 fail(why(PlanObstacle.MIGRATION_UNREADABLE, words));
-            } else if (words.all().anyMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.mayPass(one.text()))) {
+            } else if (words.all()
+                    .anyMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
                 again(this::begin, words);
             } else {
                 fail(words);

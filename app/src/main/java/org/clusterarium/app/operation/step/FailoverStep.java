@@ -44,7 +44,7 @@ final class FailoverStep extends NodeStep {
     @Override
     public void needs(RequiredRights rights) {
         rights.at(step.replica(), "cluster|failover", "cluster|bumpepoch").viewOfAll();
-        if (isAgreed()) {
+        if (isOrderly()) {
             rights.at(step.master(), "client|pause", "client|unpause");
         }
     }
@@ -70,20 +70,20 @@ final class FailoverStep extends NodeStep {
             hold();
         } else if (seconds() >= nextOrder && views.stream().allMatch(this::isReady)) {
             nextOrder = seconds() + ATTEMPT_SECONDS;
-            awaitsVotes = isAgreed();
+            awaitsVotes = isOrderly();
             askInTurn(step.replica(), orders(), replies -> heard(replies.getLast()));
         } else {
             again();
         }
     }
 
-    private boolean isAgreed() {
+    private boolean isOrderly() {
         return step.mode() == FailoverMode.ORDERLY;
     }
 
     /** Masters that do not know yet whose replica it is give it no votes. */
     private boolean isReady(ClusterTopology view) {
-        return !isAgreed() || view.follows(step.replica(), step.master());
+        return !isOrderly() || view.follows(step.replica(), step.master());
     }
 
     /**
@@ -93,7 +93,7 @@ final class FailoverStep extends NodeStep {
     private List<NodeCommand> orders() {
         return List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode()));
     }
-    /** Whether this view holds it for the master in the place of the other, be that gone, dead or its replica. */
+    /** Whether the replica is a master in this view, and the old master has no slots. */
     private boolean isPromoted(ClusterTopology view) {
         boolean otherGaveAll = view.node(step.master())
                 .map(ClusterNode::slots)

@@ -171,7 +171,7 @@ final class ImportStep extends NodeStep {
         hear(clashes.among(keys), both -> {
             if (both.trouble().isPresent()) {
                 Reason reason = said(both.trouble().get());
-                if (mayPass(both.trouble().get()) || !both.trouble().get().answered()) {
+                if (isTransient(both.trouble().get()) || !both.trouble().get().answered()) {
                     again(() -> learnOwners(() -> bring(keys, isSecond, then)), reason);
                 } else {
                     fail(why(PlanObstacle.TARGET_SAYS, reason));
@@ -237,7 +237,7 @@ final class ImportStep extends NodeStep {
                 // clients write to the cluster meanwhile
                 mayClash = true;
                 again(() -> bring(unsent, true, then), reason);
-            } else if (mayPass(trouble.get())) {
+            } else if (isTransient(trouble.get())) {
                 size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
                 mayClash = true;
                 again(() -> learnOwners(() -> bring(unsent, true, then)), reason);
@@ -272,7 +272,7 @@ final class ImportStep extends NodeStep {
     }
 
     /** The owner has changed, or is busy, or the answer came late: then the same keys are sent again. */
-    private static boolean mayPass(NodeReply trouble) {
+    private static boolean isTransient(NodeReply trouble) {
         return Outcome.of(trouble) == Outcome.TRY_AGAIN
                 || List.of("MOVED", "ASK", "IOERR").contains(MigrateCommand.errorCode(trouble));
     }

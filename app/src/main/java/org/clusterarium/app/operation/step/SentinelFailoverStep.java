@@ -39,7 +39,7 @@ final class SentinelFailoverStep extends NodeStep {
      * Clients look for the new master only when their connection ends (lettuce, Spring, ioredis). As Sentinels do, this ends them, and before the pause, so that
      * waiting writes are repeated at the new master.
      */
-    private static final List<NodeCommand> PART = List.of(
+    private static final List<NodeCommand> DISCONNECT_AND_UNPAUSE = List.of(
             NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
             NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"),
             NodeCommand.of("CLIENT", "UNPAUSE"));
@@ -245,7 +245,7 @@ final class SentinelFailoverStep extends NodeStep {
         } else if (!allAgree) {
             again();
         } else if (ofMaster.isPresent()) {
-            askInTurn(master, PART, replies -> settle());
+            askInTurn(master, DISCONNECT_AND_UNPAUSE, replies -> settle());
         } else {
             settle();
         }

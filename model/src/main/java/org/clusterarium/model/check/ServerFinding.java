@@ -10,8 +10,8 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Something about servers that clients or other servers depend on: whether one takes the place of a master with the same data, and whether clients reach it. */
-public sealed interface ReplicaFinding extends Finding.OfReplicas {
+/** Findings about single servers: whether a replica could take over with the same data, and whether clients can use a server. */
+public sealed interface ServerFinding extends Finding.OfServers {
     /**
      * A master with slots has fallen silent, and it is not agreed yet that it failed.
      *
@@ -22,7 +22,7 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("MasterSilent")
     record MasterSilent(NodeId master, List<NodeId> replicas, long seconds, long withinSeconds)
-            implements ReplicaFinding {
+            implements ServerFinding {
         public MasterSilent {
             replicas = List.copyOf(replicas);
         }
@@ -38,7 +38,7 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("CopyRepeats")
     record CopyRepeats(NodeId replica, NodeId master, long copies, long overflows, long bufferBytes)
-            implements ReplicaFinding {
+            implements ServerFinding {
         /** By what is known of the master. */
         static CopyRepeats of(NodeId replica, NodeId master, ClusterObservation observation) {
             CopyFigures served = observation.factsOf(master).copies();
@@ -58,19 +58,19 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     /** Outside a cluster: a server that was a replica a while ago does not answer, and its master does not list it any more. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ReplicaMissing")
-    record ReplicaMissing(String address) implements ReplicaFinding {}
+    record ReplicaMissing(String address) implements ServerFinding {}
 
     /** The data of the master does not fit into the {@code maxmemory} of its replica: as a master it would delete keys, or refuse writes. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ReplicaTooSmall")
     record ReplicaTooSmall(NodeId replica, NodeId master, long maxMemoryBytes, long usedBytes)
-            implements ReplicaFinding {}
+            implements ServerFinding {}
 
     /** The replica cannot read a full copy of its master, which has a newer version: it follows only as long as its link does not break for long. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ReplicaTooOld")
     record ReplicaTooOld(NodeId replica, String version, NodeId master, String versionOfMaster)
-            implements ReplicaFinding {}
+            implements ServerFinding {}
 
     /**
      * A master tries to take slots from another one, fails, and never gives up.
@@ -81,22 +81,22 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     @Judgement(area = Area.SLOTS, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ImportRepeats")
     record ImportRepeats(NodeId node, SlotSet slots, long attempts, String reason, String task)
-            implements ReplicaFinding {}
+            implements ServerFinding {}
 
     /** A master holds keys that it shows in none of its slots: a move by SETSLOT and MIGRATE was interrupted by a failover. */
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Finding.Remedy.FIX)
     @WireName("KeysHidden")
-    record KeysHidden(NodeId node, long keys) implements ReplicaFinding {}
+    record KeysHidden(NodeId node, long keys) implements ServerFinding {}
 
     /** With fewer than three masters with slots no majority is left when one fails, and no replica is promoted. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("FewMasters")
-    record FewMasters(int masters) implements ReplicaFinding {}
+    record FewMasters(int masters) implements ServerFinding {}
 
     /** The master takes writes only as long as each of its replicas is up to date ({@code min-replicas-to-write}). */
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.ADD_REPLICA)
     @WireName("NoSpareReplica")
-    record NoSpareReplica(NodeId master, int replicas) implements ReplicaFinding {}
+    record NoSpareReplica(NodeId master, int replicas) implements ServerFinding {}
 
     /**
      * As a master, this replica would refuse every write.
@@ -106,7 +106,7 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ReplicaNeedsReplicas")
-    record ReplicaNeedsReplicas(NodeId replica, int wanted, int left) implements ReplicaFinding {}
+    record ReplicaNeedsReplicas(NodeId replica, int wanted, int left) implements ServerFinding {}
 
     /**
      * Some clients of the master could not log in after this replica took over.
@@ -115,12 +115,12 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ReplicaLacksUsers")
-    record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ReplicaFinding {}
+    record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ServerFinding {}
 
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("HostnamesMissing")
-    record HostnamesMissing(List<NodeId> nodes) implements ReplicaFinding {
+    record HostnamesMissing(List<NodeId> nodes) implements ServerFinding {
         public HostnamesMissing {
             nodes = List.copyOf(nodes);
         }
@@ -129,12 +129,12 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     /** The server will soon refuse new clients: nearly all connections of {@code maxclients} are taken. */
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("ClientsAlmostFull")
-    record ClientsAlmostFull(NodeId node) implements ReplicaFinding {}
+    record ClientsAlmostFull(NodeId node) implements ServerFinding {}
 
     /** Outside a cluster: the master has replicas, and there are no Sentinels to promote one. Other tools may do so, which servers do not tell. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.DECIDE)
     @WireName("NoAutomaticFailover")
-    record NoAutomaticFailover(NodeId master) implements ReplicaFinding {}
+    record NoAutomaticFailover(NodeId master) implements ServerFinding {}
 
     /**
      * The server answers every client with an error: it loads its data, a script holds it up, or it has too many clients.
@@ -143,7 +143,7 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
      */
     @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("RefusesCommands")
-    record RefusesCommands(NodeId node, String error, boolean isServing) implements ReplicaFinding {
+    record RefusesCommands(NodeId node, String error, boolean isServing) implements ServerFinding {
         @Override
         public HealthState state() {
             return isServing ? HealthState.OUTAGE : HealthState.AT_RISK;
@@ -158,7 +158,7 @@ public sealed interface ReplicaFinding extends Finding.OfReplicas {
     /** INFO is denied to this user, so that these servers may refuse writes, or copy nothing, without a sign. */
     @Judgement(area = Area.SERVICE, state = HealthState.UNKNOWN, remedy = Finding.Remedy.REPAIR)
     @WireName("FiguresHidden")
-    record FiguresHidden(List<NodeId> nodes) implements ReplicaFinding {
+    record FiguresHidden(List<NodeId> nodes) implements ServerFinding {
         public FiguresHidden {
             nodes = List.copyOf(nodes);
         }
