@@ -38,6 +38,10 @@ module org.clusterarium.app {
             com.fasterxml.jackson.databind;
     opens org.clusterarium.app.keys to
             com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.operation.backup to
+            com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.page to
+            com.fasterxml.jackson.databind;
     opens org.clusterarium.app.storage to
             com.fasterxml.jackson.databind;
     opens org.clusterarium.app.history to

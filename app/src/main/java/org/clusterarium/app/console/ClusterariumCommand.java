@@ -120,61 +120,112 @@ public final class ClusterariumCommand extends BaseCommand {
         return spec;
     }
 
-    /** The cast keeps Java from loading the classes of all commands, which it would do to verify that they have a common base class. */
+    /** Each case returns an Object by itself. With a common type, Java would load the classes of all commands to verify this method. */
     private static Object command(String name) {
-        return switch (name) {
-            case "cluster check" -> new CheckCommand();
-            case "cluster info" -> new CheckCommand.Info();
-            case "cluster call" -> new CallCommand();
-            case "cluster slowlog" -> new InvestigationCommand.Slowlog();
-            case "cluster clients" -> new InvestigationCommand.Clients();
-            case "cluster config" -> new InvestigationCommand.Config();
-            case "cluster latency" -> new InvestigationCommand.Latency();
-            case "cluster key" -> new KeyCommand.Show();
-            case "cluster keys" -> new KeyCommand.Find();
-            case "cluster hotkeys" -> new InvestigationCommand.Hotkeys();
-            case "cluster create" -> new CreateCommand();
-            case "cluster fix" -> new FixCommand();
-            case "cluster reshard" -> new ReshardCommand();
-            case "cluster rebalance" -> new RebalanceCommand();
-            case "cluster add-node" -> new NodeCommands.Add();
-            case "cluster remove-node" -> new NodeCommands.Remove();
-            case "cluster replicate" -> new NodeCommands.Replicate();
-            case "cluster failover" -> new NodeCommands.Failover();
-            case "cluster maintenance" -> new NodeCommands.Maintenance();
-            case "cluster set-timeout" -> new SetTimeoutCommand();
-            case "cluster set-config" -> new NodeCommands.SetConfig();
-            case "cluster edit-key" -> new EditKeyCommand();
-            case "cluster import" -> new ImportCommand();
-            case "cluster backup" -> new BackupCommands.Backup();
-            case "cluster restore" -> new BackupCommands.Restore();
-            case "cluster plan" -> new PlanCommands.Show();
-            case "cluster apply" -> new PlanCommands.Apply();
-            case "cluster resume" -> new ResumeCommand();
-            case "sentinel check" -> new SentinelCheckCommand();
-            case "sentinel info" -> new SentinelCheckCommand.Info();
-            case "sentinel failover" -> new SentinelCommand.Failover();
-            case "sentinel reset" -> new SentinelCommand.Reset();
-            case "sentinel monitor" -> new SentinelCommand.Monitor();
-            case "sentinel remove" -> new SentinelCommand.Remove();
-            case "sentinel set" -> new SentinelCommand.SetOption();
-            case "keys report" -> new KeysReportCommand();
-            case "incident list" -> new IncidentCommand.ListAll();
-            case "incident show" -> new IncidentCommand.Show();
-            case "incident read" -> new ReadLogsCommand();
-            case "lab run" -> new LabRunCommand();
-            case "lab test" -> new LabTestCommand();
-            case "lab demo" -> new LabRunCommand.Demo();
-            case "sim show" -> new SimulationCommand.Show();
-            case "sim page" -> new PageCommand();
-            case "sim lessons" -> new PageCommand.Lessons();
-            case "sim forecast" -> new ForecastCommand();
-            case "sim replay" -> new SimulationCommand.Replay();
-            case "sim run" -> new SimRunCommand();
-            case "migrate" -> new MigrateCommand();
-            case "watch" -> (Object) new WatchCommand();
-            default -> throw new IllegalArgumentException(name);
-        };
+        switch (name) {
+            case "cluster check":
+                return new CheckCommand();
+            case "cluster info":
+                return new CheckCommand.Info();
+            case "cluster call":
+                return new CallCommand();
+            case "cluster slowlog":
+                return new InvestigationCommand.Slowlog();
+            case "cluster clients":
+                return new InvestigationCommand.Clients();
+            case "cluster config":
+                return new InvestigationCommand.Config();
+            case "cluster latency":
+                return new InvestigationCommand.Latency();
+            case "cluster key":
+                return new KeyCommand.Show();
+            case "cluster keys":
+                return new KeyCommand.Find();
+            case "cluster hotkeys":
+                return new InvestigationCommand.Hotkeys();
+            case "cluster create":
+                return new CreateCommand();
+            case "cluster fix":
+                return new FixCommand();
+            case "cluster reshard":
+                return new ReshardCommand();
+            case "cluster rebalance":
+                return new RebalanceCommand();
+            case "cluster add-node":
+                return new NodeCommands.Add();
+            case "cluster remove-node":
+                return new NodeCommands.Remove();
+            case "cluster replicate":
+                return new NodeCommands.Replicate();
+            case "cluster failover":
+                return new NodeCommands.Failover();
+            case "cluster maintenance":
+                return new NodeCommands.Maintenance();
+            case "cluster set-timeout":
+                return new SetTimeoutCommand();
+            case "cluster set-config":
+                return new NodeCommands.SetConfig();
+            case "cluster edit-key":
+                return new EditKeyCommand();
+            case "cluster import":
+                return new ImportCommand();
+            case "cluster backup":
+                return new BackupCommands.Backup();
+            case "cluster restore":
+                return new BackupCommands.Restore();
+            case "cluster plan":
+                return new PlanCommands.Show();
+            case "cluster apply":
+                return new PlanCommands.Apply();
+            case "cluster resume":
+                return new ResumeCommand();
+            case "sentinel check":
+                return new SentinelCheckCommand();
+            case "sentinel info":
+                return new SentinelCheckCommand.Info();
+            case "sentinel failover":
+                return new SentinelCommand.Failover();
+            case "sentinel reset":
+                return new SentinelCommand.Reset();
+            case "sentinel monitor":
+                return new SentinelCommand.Monitor();
+            case "sentinel remove":
+                return new SentinelCommand.Remove();
+            case "sentinel set":
+                return new SentinelCommand.SetOption();
+            case "keys report":
+                return new KeysReportCommand();
+            case "incident list":
+                return new IncidentCommand.ListAll();
+            case "incident show":
+                return new IncidentCommand.Show();
+            case "incident read":
+                return new ReadLogsCommand();
+            case "lab run":
+                return new LabRunCommand();
+            case "lab test":
+                return new LabTestCommand();
+            case "lab demo":
+                return new LabRunCommand.Demo();
+            case "sim show":
+                return new SimulationCommand.Show();
+            case "sim page":
+                return new PageCommand();
+            case "sim lessons":
+                return new PageCommand.Lessons();
+            case "sim forecast":
+                return new ForecastCommand();
+            case "sim replay":
+                return new SimulationCommand.Replay();
+            case "sim run":
+                return new SimRunCommand();
+            case "migrate":
+                return new MigrateCommand();
+            case "watch":
+                return new WatchCommand();
+            default:
+                throw new IllegalArgumentException(name);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.clusterarium.app.console;
 
+import dev.dirs.ProjectDirectories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +21,7 @@ import org.clusterarium.app.servers.SshTunnel;
 import org.clusterarium.app.storage.Keychain;
 import org.clusterarium.app.storage.KnownServers;
 import org.clusterarium.app.storage.OwnerOnly;
-import org.clusterarium.app.storage.SecretStore;
 import org.clusterarium.app.storage.SettingsFile;
-import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -50,6 +49,12 @@ public record Environment(
     public static final String SENTINEL_PASSWORD_VARIABLE = "CLUSTERARIUM_SENTINEL_AUTH";
     /** The same for the SSH server, or for the key file. */
     public static final String SSH_PASSWORD_VARIABLE = "CLUSTERARIUM_SSH_PASSWORD";
+
+    /** Variable that names the folder of the settings. The system property {@code clusterarium.config.dir} wins over it. */
+    public static final String CONFIG_VARIABLE = "CLUSTERARIUM_CONFIG_DIR";
+
+    /** The same for the folder of audit log, journals and history, with the property {@code clusterarium.state.dir}. */
+    public static final String STATE_VARIABLE = "CLUSTERARIUM_STATE_DIR";
 
     public Environment(Properties properties, Map<String, String> variables, InputStream in) {
         this(properties, variables, in, Optional.empty());
@@ -133,12 +138,12 @@ public record Environment(
                 request.sentinels().user(),
                 given(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
                         .or(() -> request.saved()
-                                .flatMap(name -> Keychain.open().read(name, SecretStore.Purpose.SENTINELS))));
+                                .flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SENTINELS))));
     }
 
     private Optional<char[]> password(ConnectionRequest request) throws IOException {
         return given(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
-                .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, SecretStore.Purpose.SERVERS)));
+                .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS)));
     }
 
     /** Those in the environment. */
@@ -181,16 +186,22 @@ public record Environment(
     SshTunnel ssh(SshSettings server, String name) {
         return new SshTunnel(
                 server,
-                () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, SecretStore.Purpose.SSH)));
+                () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Keychain.Purpose.SSH)));
     }
 
     /** It need not exist. */
     public Path settingsFile() {
-        return SettingsLocation.settingsFile(properties, variables);
+        String folder = properties.getProperty("clusterarium.config.dir", variables.getOrDefault(CONFIG_VARIABLE, ""));
+        return Path.of(folder.isBlank() ? systemFolders().configDir : folder, "settings.json");
     }
 
     Path stateFolder() {
-        return SettingsLocation.stateFolder(properties, variables);
+        String folder = properties.getProperty("clusterarium.state.dir", variables.getOrDefault(STATE_VARIABLE, ""));
+        return Path.of(folder.isBlank() ? systemFolders().dataLocalDir : folder);
+    }
+
+    private static ProjectDirectories systemFolders() {
+        return ProjectDirectories.from("org", "clusterarium", "Clusterarium");
     }
 
     private Path ownFolder(String name) {

@@ -1,12 +1,11 @@
 package org.clusterarium.app.page;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.app.storage.Json;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.NodeReferences;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -61,25 +60,11 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
      * @throws IOException as {@link WebPage#of}
      */
     public byte[] html(WebPage.Kind kind, Optional<LessonPage> next) throws IOException {
-        ObjectNode course = JsonNodeFactory.instance.objectNode().put("runs", runsInBrowser());
-        write(Locale.ENGLISH, next, course.putObject("en"));
-        write(Locale.SIMPLIFIED_CHINESE, next, course.putObject("zh"));
+        Course course =
+                new Course(runsInBrowser(), version(Locale.ENGLISH, next), version(Locale.SIMPLIFIED_CHINESE, next));
         return new String(WebPage.of(scenario(), kind), StandardCharsets.UTF_8)
-                .replace(PLACE, PLACE + course.toString().replace("<", "\\u003c"))
+                .replace(PLACE, PLACE + Json.write(course).replace("<", "\\u003c"))
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    private void write(Locale language, Optional<LessonPage> next, ObjectNode json) {
-        Lesson lesson = in(language);
-        json.put("title", lesson.title()).put("gallery", LessonGallery.file(language));
-        next.ifPresent(following -> json.putObject("next")
-                .put("title", following.in(language).title())
-                .put("link", LessonGallery.link(following, language)));
-        ArrayNode pages = json.putArray("pages");
-        for (Lesson.Page page : lesson.pages()) {
-            ArrayNode blocks = pages.addObject().put("title", page.title()).putArray("blocks");
-            page.blocks().forEach(block -> write(block, blocks.addObject()));
-        }
     }
 
     private String withAddresses(String text) {
@@ -87,17 +72,44 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 text, VirtualLab.form(new VirtualLab.Options(name, scenario())), Optional.empty());
     }
 
-    private void write(Lesson.Block block, ObjectNode json) {
-        switch (block) {
-            case Lesson.Prose prose ->
-                json.put("html", prose.with(this::withAddresses).html());
-            case Lesson.Trial trial -> json.put("experiment", trial.text());
-            case Lesson.Question question -> {
-                ArrayNode choices = json.putArray("choices");
-                question.choices()
-                        .forEach(choice ->
-                                choices.addObject().put("text", choice.text()).put("isRight", choice.isRight()));
-            }
-        }
+    private Version version(Locale language, Optional<LessonPage> next) {
+        Lesson lesson = in(language);
+        return new Version(
+                lesson.title(),
+                LessonGallery.file(language),
+                next.map(one -> new Link(one.in(language).title(), LessonGallery.link(one, language))),
+                lesson.pages().stream()
+                        .map(page -> new Page(
+                                page.title(),
+                                page.blocks().stream().map(this::block).toList()))
+                        .toList());
     }
+
+    private Record block(Lesson.Block block) {
+        return switch (block) {
+            case Lesson.Prose prose -> new Prose(prose.with(this::withAddresses).html());
+            case Lesson.Trial trial -> new Trial(trial.text());
+            case Lesson.Question question ->
+                new Question(question.choices().stream()
+                        .map(one -> new Choice(one.text(), one.isRight()))
+                        .toList());
+        };
+    }
+
+    /** The lesson as the script of the page reads it. */
+    record Course(boolean runs, Version en, Version zh) {}
+
+    record Version(String title, String gallery, Optional<Link> next, List<Page> pages) {}
+
+    record Link(String title, String link) {}
+
+    record Page(String title, List<Record> blocks) {}
+
+    record Prose(String html) {}
+
+    record Trial(String experiment) {}
+
+    record Question(List<Choice> choices) {}
+
+    record Choice(String text, boolean isRight) {}
 }

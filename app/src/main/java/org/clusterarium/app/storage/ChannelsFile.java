@@ -2,8 +2,6 @@ package org.clusterarium.app.storage;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +9,7 @@ import org.clusterarium.model.health.Notifications;
 
 /** Where the window sends notifications. The file is apart from the settings, which users share in bug reports: a webhook often contains a token. */
 public final class ChannelsFile {
-    private final ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
     private final Path file;
 
     /** @param settings the settings file, beside which this one lies */
@@ -29,7 +27,7 @@ public final class ChannelsFile {
             return Notifications.Channels.USUAL;
         }
         try {
-            JsonNode json = mapper.readTree(Files.readAllBytes(file));
+            JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));
             return new Notifications.Channels(
                     json.path("desktop").asBoolean(true),
                     json.path("webhook").asText(""),
@@ -41,11 +39,6 @@ public final class ChannelsFile {
 
     /** Only this user can read the file. */
     public void save(Notifications.Channels channels) throws IOException {
-        AtomicFile.write(
-                file,
-                mapper.writeValueAsBytes(mapper.createObjectNode()
-                        .put("desktop", channels.desktop())
-                        .put("webhook", channels.webhook())
-                        .put("command", channels.command())));
+        AtomicFile.write(file, Json.indented(channels));
     }
 }

@@ -1,10 +1,13 @@
 package org.clusterarium.app.storage;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,12 +23,62 @@ import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Saved connections as JSON, without secrets. Reading is lenient: what cannot be understood is left out. */
-final class ConnectionJson {
+/** A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out. */
+record ConnectionJson(
+        String name,
+        ConnectionLabel label,
+        String user,
+        List<NodeAddress> seeds,
+        Tls tls,
+        Ssh ssh,
+        List<Route> addressMap,
+        @JsonInclude(NON_EMPTY) List<NodeAddress> lastKnown,
+        @JsonInclude(NON_EMPTY) Map<String, String> acceptedRisks,
+        String group,
+        boolean connects,
+        String history,
+        @JsonInclude(NON_DEFAULT) long workUntil) {
     private static final int MOST_CONNECTIONS = 500;
     private static final int MOST_ADDRESSES = 1_000;
 
-    private ConnectionJson() {}
+    record Tls(
+            boolean enabled,
+            String ca,
+            String certificate,
+            String key,
+            String serverName,
+            TlsSettings.Verification verification) {}
+
+    record Ssh(String host, int port, String user, String key, String knownHosts) {}
+
+    record Route(NodeAddress announced, NodeAddress reachable, Optional<NodeId> node) {}
+
+    static ConnectionJson of(ConnectionSettings saved) {
+        TlsSettings tls = saved.tls();
+        SshSettings ssh = saved.ssh();
+        return new ConnectionJson(
+                saved.name(),
+                saved.label(),
+                saved.user(),
+                saved.seeds(),
+                new Tls(
+                        tls.enabled(),
+                        tls.caFile(),
+                        tls.certificateFile(),
+                        tls.keyFile(),
+                        tls.serverName(),
+                        tls.verification()),
+                new Ssh(ssh.host(), ssh.port(), ssh.user(), ssh.keyFile(), ssh.knownHostsFile()),
+                saved.addressMap().entries().stream()
+                        .map(one -> new Route(one.announced(), one.reachable(), one.node()))
+                        .toList(),
+                saved.lastKnown(),
+                saved.allowance().risks(),
+                saved.listing().group(),
+                saved.listing().connects(),
+                saved.listing().history().text(),
+                saved.allowance().workUntilMicros());
+    }
 
     static List<ConnectionSettings> read(JsonNode json) {
         List<ConnectionSettings> connections = new ArrayList<>();
@@ -51,50 +104,6 @@ final class ConnectionJson {
             }
         }
         return connections;
-    }
-
-    static void write(List<ConnectionSettings> connections, ArrayNode json) {
-        for (ConnectionSettings connection : connections) {
-            ObjectNode one = json.addObject()
-                    .put("name", connection.name())
-                    .put("label", connection.label().name())
-                    .put("user", connection.user());
-            connection.seeds().forEach(seed -> one.withArray("seeds").add(seed.hostAndPort()));
-            TlsSettings tls = connection.tls();
-            one.putObject("tls")
-                    .put("enabled", tls.enabled())
-                    .put("ca", tls.caFile())
-                    .put("certificate", tls.certificateFile())
-                    .put("key", tls.keyFile())
-                    .put("serverName", tls.serverName())
-                    .put("verification", tls.verification().name());
-            SshSettings ssh = connection.ssh();
-            one.putObject("ssh")
-                    .put("host", ssh.host())
-                    .put("port", ssh.port())
-                    .put("user", ssh.user())
-                    .put("key", ssh.keyFile())
-                    .put("knownHosts", ssh.knownHostsFile());
-            ArrayNode map = one.putArray("addressMap");
-            connection.addressMap().entries().forEach(entry -> {
-                ObjectNode line = map.addObject()
-                        .put("announced", entry.announced().hostAndPort())
-                        .put("reachable", entry.reachable().hostAndPort());
-                entry.node().ifPresent(node -> line.put("node", node.value()));
-            });
-            connection.lastKnown().forEach(node -> one.withArray("lastKnown").add(node.hostAndPort()));
-            Allowance allowance = connection.allowance();
-            if (!allowance.risks().isEmpty()) {
-                ObjectNode risks = one.putObject("acceptedRisks");
-                allowance.risks().forEach(risks::put);
-            }
-            one.put("group", connection.listing().group())
-                    .put("connects", connection.listing().connects())
-                    .put("history", connection.listing().history().text());
-            if (allowance.workUntilMicros() > 0) {
-                one.put("workUntil", allowance.workUntilMicros());
-            }
-        }
     }
 
     private static Allowance allowance(JsonNode risks, JsonNode workUntil) {

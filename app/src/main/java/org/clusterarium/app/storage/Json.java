@@ -54,8 +54,8 @@ public final class Json {
     }
 
     /** In several lines, for files that users may edit. */
-    public static String indented(Object value) throws IOException {
-        return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
+    public static byte[] indented(Object value) throws IOException {
+        return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
     }
 
     /**

@@ -11,11 +11,18 @@ import org.slf4j.LoggerFactory;
  * The keychain of the operating system (macOS, Windows, Secret Service and KWallet on Linux). Where there is none, nothing is kept and
  * passwords are asked for each time; they are never put anywhere else. Blocks, and may ask the user to unlock it.
  */
-public final class Keychain implements SecretStore {
+public final class Keychain {
     private static final Logger LOG = LoggerFactory.getLogger(Keychain.class);
     private static final String SERVICE = "Clusterarium";
 
     private final Optional<Keyring> keyring;
+
+    /** What a secret opens. */
+    public enum Purpose {
+        SERVERS,
+        SSH,
+        SENTINELS
+    }
 
     private Keychain(Optional<Keyring> keyring) {
         this.keyring = keyring;
@@ -31,12 +38,11 @@ public final class Keychain implements SecretStore {
         }
     }
 
-    @Override
+    /** Whether secrets can be kept. If not, the user is asked each time. */
     public boolean available() {
         return keyring.isPresent();
     }
 
-    @Override
     public Optional<char[]> read(String connection, Purpose purpose) {
         try {
             return keyring.isEmpty()
@@ -49,7 +55,7 @@ public final class Keychain implements SecretStore {
         }
     }
 
-    @Override
+    /** Returns whether it was kept. */
     public boolean write(String connection, Purpose purpose, char[] secret) {
         try {
             if (keyring.isEmpty()) {
@@ -63,7 +69,7 @@ public final class Keychain implements SecretStore {
         }
     }
 
-    @Override
+    /** Forgets all secrets of a connection. */
     public void delete(String connection) {
         for (Purpose purpose : Purpose.values()) {
             try {

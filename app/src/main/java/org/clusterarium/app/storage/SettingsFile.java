@@ -1,8 +1,6 @@
 package org.clusterarium.app.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +20,6 @@ public final class SettingsFile {
 
     private static final long LARGEST_BYTES = 1 << 20;
 
-    private final ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
     private final Path file;
 
     public SettingsFile(Path file) {
@@ -52,7 +49,7 @@ public final class SettingsFile {
     public List<ConnectionSettings> connections(Consumer<String> problem) {
         if (Files.exists(file)) {
             try {
-                return ConnectionJson.read(tree().path(SettingsJson.CONNECTIONS));
+                return ConnectionJson.read(tree().path("connections"));
             } catch (IOException e) {
                 problem.accept(keepAside(e));
             }
@@ -66,7 +63,7 @@ public final class SettingsFile {
      * @throws IOException if the folder cannot be made or written to; the old file is then as it was
      */
     public void save(Settings settings) throws IOException {
-        ObjectNode json = mapper.createObjectNode();
+        ObjectNode json = Json.MAPPER.createObjectNode();
         if (Files.exists(file)) {
             try {
                 json = tree();
@@ -74,8 +71,8 @@ public final class SettingsFile {
                 keepAside(unreadable);
             }
         }
-        SettingsJson.write(settings, json);
-        AtomicFile.write(file, mapper.writeValueAsBytes(json));
+        json.setAll(Json.MAPPER.<ObjectNode>valueToTree(SettingsJson.of(settings)));
+        AtomicFile.write(file, Json.indented(json));
     }
 
     /**
@@ -93,7 +90,7 @@ public final class SettingsFile {
         if (Files.size(file) > LARGEST_BYTES) {
             throw new IOException("larger than " + LARGEST_BYTES + " bytes");
         }
-        JsonNode json = mapper.readTree(Files.readAllBytes(file));
+        JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));
         if (json instanceof ObjectNode object) {
             return object;
         }

@@ -11,11 +11,9 @@ import org.clusterarium.views.shell.WindowViewModel;
 
 /** RDB files whose keys the window adds up. */
 final class KeyFiles extends WindowFiles {
-    private final FileDialogs dialogs;
 
     KeyFiles(WindowViewModel window, FileDialogs dialogs) {
         super(window, dialogs);
-        this.dialogs = dialogs;
     }
 
     @Override

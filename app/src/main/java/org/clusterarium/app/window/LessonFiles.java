@@ -13,6 +13,7 @@ import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.lesson.ExperimentProblem;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonReader;
 import org.clusterarium.views.lesson.LessonView;
@@ -59,7 +60,7 @@ final class LessonFiles extends WindowFiles {
                     Thread.sleep(BETWEEN_LOOKS);
                 }
             } catch (IOException e) {
-                tell(file.getFileName() + ": " + reason(e));
+                tell(file.getFileName() + ": " + Failures.message(e));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -23,7 +23,6 @@ import org.clusterarium.app.console.LabBorder;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.OneShotClient;
 import org.clusterarium.app.servers.lab.LabSession;
-import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -173,8 +172,8 @@ public final class OwnLabs implements Labs, AutoCloseable {
         /** Runs it with arguments and environment variables; returns all that it prints. */
         String run(LabBorder border, List<String> arguments, Map<String, String> environment) {
             Map<String, String> all = new HashMap<>(environment);
-            all.put(SettingsLocation.STATE_VARIABLE, folder());
-            all.put(SettingsLocation.VARIABLE, folder());
+            all.put(Environment.STATE_VARIABLE, folder());
+            all.put(Environment.CONFIG_VARIABLE, folder());
             String[] words = arguments.toArray(String[]::new);
             StringWriter printed = new StringWriter();
             PrintWriter writer = new PrintWriter(printed);

@@ -44,7 +44,7 @@ final class RecordingFiles extends WindowFiles {
 
     private static String suggestion(Deployment deployment) {
         Instant end = Instant.ofEpochSecond(Math.floorDiv(deployment.timeline().endMicros(), 1_000_000L));
-        String name = deployment.name().strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
+        String name = fileName(deployment.name());
         return name + "-" + STAMP.format(LocalDateTime.ofInstant(end, ZoneId.systemDefault()));
     }
 }

@@ -27,7 +27,6 @@ import org.clusterarium.app.servers.remote.Connector;
 import org.clusterarium.app.servers.remote.RemoteSession;
 import org.clusterarium.app.storage.EventLog;
 import org.clusterarium.app.storage.Keychain;
-import org.clusterarium.app.storage.SecretStore;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectReport;
@@ -56,7 +55,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final ExecutorService writing =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
-    private final CompletableFuture<SecretStore> keychain = CompletableFuture.supplyAsync(Keychain::open, threads);
+    private final CompletableFuture<Keychain> keychain = CompletableFuture.supplyAsync(Keychain::open, threads);
     private final Map<String, ConnectionSettings> saved = new LinkedHashMap<>();
     private final Map<String, RemoteSession> open = new LinkedHashMap<>();
 
@@ -92,9 +91,9 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     public CompletionStage<Secrets> secretsOf(String name) {
         return keychain.thenApplyAsync(
                 store -> new Secrets(
-                        store.read(name, SecretStore.Purpose.SERVERS),
-                        store.read(name, SecretStore.Purpose.SSH),
-                        store.read(name, SecretStore.Purpose.SENTINELS)),
+                        store.read(name, Keychain.Purpose.SERVERS),
+                        store.read(name, Keychain.Purpose.SSH),
+                        store.read(name, Keychain.Purpose.SENTINELS)),
                 threads);
     }
 
@@ -211,10 +210,10 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     private void keep(String name, Secrets secrets) {
-        SecretStore store = keychain.join();
-        secrets.servers().ifPresent(secret -> store.write(name, SecretStore.Purpose.SERVERS, secret));
-        secrets.ssh().ifPresent(secret -> store.write(name, SecretStore.Purpose.SSH, secret));
-        secrets.sentinels().ifPresent(secret -> store.write(name, SecretStore.Purpose.SENTINELS, secret));
+        Keychain store = keychain.join();
+        secrets.servers().ifPresent(secret -> store.write(name, Keychain.Purpose.SERVERS, secret));
+        secrets.ssh().ifPresent(secret -> store.write(name, Keychain.Purpose.SSH, secret));
+        secrets.sentinels().ifPresent(secret -> store.write(name, Keychain.Purpose.SENTINELS, secret));
     }
 
     private void saveFile() {

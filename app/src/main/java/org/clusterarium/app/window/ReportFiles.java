@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.report.Report;
 import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.history.HistoryViewModel;
 import org.clusterarium.views.report.ReportFormat;
@@ -55,7 +56,7 @@ final class ReportFiles extends WindowFiles {
                             List<String> names = report.realNames();
                             window.onWindowThread(() -> save(kind, about, report, names));
                         } catch (IOException | RuntimeException e) {
-                            tell(Notice.Severity.WARNING, text(FileKind.REPORT, "notGathered", reason(e)));
+                            tell(Notice.Severity.WARNING, text(FileKind.REPORT, "notGathered", Failures.message(e)));
                         } finally {
                             window.onWindowThread(() -> isGathering = false);
                         }
@@ -68,7 +69,7 @@ final class ReportFiles extends WindowFiles {
         Locale language = window.language().get();
         Optional<Boolean> replaces = names.isEmpty() ? Optional.of(false) : question.replaces(names);
         replaces.ifPresent(replace -> {
-            String name = replace ? "report" : about.name().strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
+            String name = replace ? "report" : fileName(about.name());
             LocalDate day = LocalDate.ofInstant(
                     Instant.EPOCH.plus(about.period().toMicros() - 1, ChronoUnit.MICROS), ZoneId.systemDefault());
             ReportFormat format = kind == FileKind.REPORT ? ReportFormat.HTML : ReportFormat.MARKDOWN;

@@ -21,11 +21,8 @@ final class ServerLogFiles extends WindowFiles {
     /** Also rotated and compressed logs, and the file that tells who owns which slots. */
     private static final Pattern NAME = Pattern.compile("(?i).*\\.(log([.-].*)?|gz|out|txt|conf)");
 
-    private final FileDialogs dialogs;
-
     ServerLogFiles(WindowViewModel window, FileDialogs dialogs) {
         super(window, dialogs);
-        this.dialogs = dialogs;
     }
 
     @Override

@@ -97,7 +97,7 @@ final class StartReport {
         OptionalLong painted =
                 firstPaintMillis.isDone() ? OptionalLong.of(firstPaintMillis.join()) : OptionalLong.empty();
         try {
-            Files.writeString(file, Json.indented(new Figures(painted, formedMillis, residentBytes())) + "\n");
+            Files.write(file, Json.indented(new Figures(painted, formedMillis, residentBytes())));
         } catch (IOException e) {
             throw new WindowException("The start could not be reported: " + e.getMessage(), e);
         }

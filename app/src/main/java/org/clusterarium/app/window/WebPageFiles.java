@@ -54,7 +54,7 @@ final class WebPageFiles extends WindowFiles {
         Optional<Boolean> replaces = names.isEmpty() ? Optional.of(false) : question.replaces(names);
         replaces.ifPresent(replace -> {
             Scenario saved = replace ? InventedNames.of(scenario).in(scenario) : scenario;
-            String name = replace ? "cluster" : shown.name().strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
+            String name = replace ? "cluster" : fileName(shown.name());
             save(FileKind.PAGE, name, file -> AtomicFile.publish(file, WebPage.of(saved, WebPage.Kind.WASM)));
         });
     }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.app.console.FileKind;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -19,7 +20,7 @@ import org.clusterarium.views.words.Messages;
 /** Files on their way between the window and the disk: they are read and written in the background, and a notice tells how it went. */
 abstract class WindowFiles {
     final WindowViewModel window;
-    private final FileDialogs dialogs;
+    final FileDialogs dialogs;
 
     WindowFiles(WindowViewModel window, FileDialogs dialogs) {
         this.window = window;
@@ -80,14 +81,14 @@ abstract class WindowFiles {
                 // its progress may have been told once more
                 window.onWindowThread(window::dismissNotice);
             } catch (IOException | RuntimeException e) {
-                tell(Notice.Severity.WARNING, text(kind, failure, name, reason(e)));
+                tell(Notice.Severity.WARNING, text(kind, failure, name, Failures.message(e)));
             }
         });
     }
 
-    static String reason(Exception failure) {
-        String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
+    /** A name of a deployment as a part of the name of a file. */
+    static String fileName(String name) {
+        return name.strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
     }
 
     final void tell(Notice.Severity severity, String text) {

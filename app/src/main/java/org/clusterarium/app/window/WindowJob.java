@@ -269,7 +269,7 @@ final class WindowJob {
                     .filter(deployment -> deployment.kind() == DeploymentKind.SIMULATED_LAB);
             Optional<Simulations> port = window.simulations().get();
             if (shown.isPresent() && port.isPresent()) {
-                String name = shown.get().name().strip().replaceAll("[^\\p{L}\\p{N}]+", "-");
+                String name = fileName(shown.get().name());
                 save(FileKind.SIMULATION, name, file -> {
                     String line = port.get()
                             .describe(shown.get())

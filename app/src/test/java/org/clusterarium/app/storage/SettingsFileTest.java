@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,12 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import org.clusterarium.app.console.Environment;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.shell.WindowSettings;
@@ -55,6 +58,33 @@ class SettingsFileTest {
         new SettingsFile(file).save(CHOSEN);
         assertThat(new SettingsFile(file).load()).isEqualTo(new SettingsFile.Loaded(CHOSEN, Optional.empty()));
         assertThat(Files.list(file.getParent())).containsExactly(file);
+    }
+
+    /** Files of earlier builds have these names. */
+    @Test
+    void theNamesInTheFileStay() throws IOException {
+        Path file = folder.resolve("settings.json");
+        new SettingsFile(file).save(CHOSEN);
+        assertThat(Json.MAPPER.readTree(file.toFile())).isEqualTo(Json.MAPPER.readTree("""
+                {"theme": "light", "language": "zh-CN", "reduceMotion": true, "zoomPercent": 150, "width": 1000.0, "height": 700.0,
+                 "maximized": true, "splits": {"left": 0.25}, "lastDeployment": "lab",
+                 "connections": [{"name": "shop", "label": "PROD", "user": "ann", "seeds": ["[::1]:7000", "db.example:6379"],
+                   "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
+                   "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},
+                   "addressMap": [{"announced": "172.17.0.2:6379", "reachable": "localhost:6380", "node": "%s"}],
+                   "lastKnown": ["localhost:6380"], "acceptedRisks": {"OneHost": "a test system"},
+                   "group": "", "connects": true, "history": "", "workUntil": 1700000000000000}]}
+                """.formatted("a".repeat(40))));
+    }
+
+    @Test
+    void channelsAreLoadedAsTheyWereSaved() throws IOException {
+        ChannelsFile file = new ChannelsFile(folder.resolve("settings.json"));
+        Notifications.Channels channels = new Notifications.Channels(false, "https://chat.example/a", "beep");
+        file.save(channels);
+        assertThat(file.load()).isEqualTo(channels);
+        assertThat(Json.MAPPER.readTree(folder.resolve("notifications.json").toFile()))
+                .hasSize(3);
     }
 
     @Test
@@ -103,10 +133,11 @@ class SettingsFileTest {
     @Test
     void thePropertyWinsOverTheEnvironment() {
         Properties properties = new Properties();
-        Map<String, String> environment = Map.of(SettingsLocation.VARIABLE, "/of-environment");
-        assertThat(SettingsLocation.settingsFile(properties, environment))
+        Map<String, String> environment = Map.of(Environment.CONFIG_VARIABLE, "/of-environment");
+        assertThat(new Environment(properties, environment, InputStream.nullInputStream()).settingsFile())
                 .isEqualTo(Path.of("/of-environment/settings.json"));
-        properties.setProperty(SettingsLocation.PROPERTY, folder.toString());
-        assertThat(SettingsLocation.settingsFile(properties, environment)).isEqualTo(folder.resolve("settings.json"));
+        properties.setProperty("clusterarium.config.dir", folder.toString());
+        assertThat(new Environment(properties, environment, InputStream.nullInputStream()).settingsFile())
+                .isEqualTo(folder.resolve("settings.json"));
     }
 }

@@ -22,7 +22,6 @@ import javafx.stage.Window;
 import org.clusterarium.app.console.Console;
 import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.storage.SettingsFile;
-import org.clusterarium.app.storage.SettingsLocation;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.Fault;
@@ -44,7 +43,7 @@ class WindowJobTest {
         Display.useHeadlessPlatform();
         int port = RealRedis.freePort();
         Properties properties = new Properties();
-        properties.setProperty(SettingsLocation.PROPERTY, folder.toString());
+        properties.setProperty("clusterarium.config.dir", folder.toString());
         StringWriter err = new StringWriter();
         Console console = new Console(new PrintWriter(err), new PrintWriter(err), false);
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(

@@ -1,10 +1,10 @@
 package org.clusterarium.app.operation.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -20,9 +20,13 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.servers.DataSource;
+import org.clusterarium.app.storage.Json;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -33,7 +37,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -87,7 +90,7 @@ public final class BackupFiles {
         for (Path stale : replaced()) {
             Files.delete(stale);
         }
-        byte[] text = new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(json(topology));
+        byte[] text = Json.indented(topology.nodes().stream().map(Described::of).toList());
         write(folder.resolve(NODES), sink -> {
             sink.write(text);
             return text.length;
@@ -242,33 +245,40 @@ public final class BackupFiles {
         }
     }
 
-    private static ArrayNode json(ClusterTopology topology) {
-        ArrayNode nodes = new ObjectMapper().createArrayNode();
-        for (ClusterNode node : topology.nodes()) {
-            ObjectNode one = nodes.addObject()
-                    .put("name", node.id().value())
-                    .put("host", node.address().host())
-                    .put("port", node.address().port())
-                    .put("replicate", node.masterId().map(NodeId::value).orElse(null));
-            ArrayNode ranges = one.putArray("slots");
-            for (SlotRange range : node.slots().ranges()) {
-                ranges.addArray().add(range.first()).add(range.last());
-            }
-            one.put("slots_count", node.slots().size())
-                    .put("flags", node.isMaster() ? "master" : "slave")
-                    .put("current_epoch", node.configEpoch());
-            open(node, OpenSlot.Direction.MIGRATING, "migrating", one);
-            open(node, OpenSlot.Direction.IMPORTING, "importing", one);
+    /** A node in the form of {@code redis-cli --cluster backup}. */
+    record Described(
+            NodeId name,
+            String host,
+            int port,
+            @JsonInclude Optional<NodeId> replicate,
+            List<List<Integer>> slots,
+            @JsonProperty("slots_count") int slotsCount,
+            String flags,
+            @JsonProperty("current_epoch") long currentEpoch,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, NodeId> migrating,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, NodeId> importing) {
+        static Described of(ClusterNode node) {
+            return new Described(
+                    node.id(),
+                    node.address().host(),
+                    node.address().port(),
+                    node.masterId(),
+                    node.slots().ranges().stream()
+                            .map(range -> List.of(range.first(), range.last()))
+                            .toList(),
+                    node.slots().size(),
+                    node.isMaster() ? "master" : "slave",
+                    node.configEpoch(),
+                    open(node, OpenSlot.Direction.MIGRATING),
+                    open(node, OpenSlot.Direction.IMPORTING));
         }
-        return nodes;
-    }
 
-    private static void open(ClusterNode node, OpenSlot.Direction direction, String name, ObjectNode json) {
-        for (OpenSlot open : node.openSlots()) {
-            if (open.direction() == direction) {
-                json.withObjectProperty(name)
-                        .put(Integer.toString(open.slot()), open.peer().value());
-            }
+        private static Map<Integer, NodeId> open(ClusterNode node, OpenSlot.Direction direction) {
+            Map<Integer, NodeId> peers = new TreeMap<>();
+            node.openSlots().stream()
+                    .filter(open -> open.direction() == direction)
+                    .forEach(open -> peers.put(open.slot(), open.peer()));
+            return peers;
         }
     }
 }
