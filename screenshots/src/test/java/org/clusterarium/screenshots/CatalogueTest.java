@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The documents show the catalogue's pictures, curves that benchmarks drew, and no others, and all of them are there. */
+/** The documents show the catalogue's pictures, curves that benchmarks drew, the mock-ups, and no others, and all of them are there. */
 class CatalogueTest {
     private static final Path FOLDER = Path.of("").toAbsolutePath();
     private static final Pattern IMAGE = Pattern.compile("!\\[[^\\]]*\\]\\(([^)\\s]+)\\)|<img [^>]*src=\"([^\"]+)\"");
@@ -61,10 +61,11 @@ class CatalogueTest {
             while (images.find()) {
                 String target = images.group(1) == null ? images.group(2) : images.group(1);
                 Path file = document.resolveSibling(target).normalize();
-                boolean isCurve = target.endsWith(".svg") && Files.isRegularFile(file);
+                boolean isDrawn = (target.endsWith(".svg") || file.startsWith(root.resolve("docs/design")))
+                        && Files.isRegularFile(file);
                 boolean isKnown = pictures.equals(file.getParent())
                         && known.contains(file.getFileName().toString());
-                if (!isCurve && !isKnown) {
+                if (!isDrawn && !isKnown) {
                     strangers.add(root.relativize(document) + ": " + target);
                 }
             }

@@ -50,7 +50,7 @@ public final class TopologyPoller implements AutoCloseable {
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
 
     /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
-    private static final long HIDDEN_MICROS = 10_000_000;
+    private static final long HIDDEN_MICROS = 15_000_000;
     /** After a change, polls keep their pace for so long: more changes usually follow. */
     private static final long UNREST_MICROS = 15_000_000;
 
