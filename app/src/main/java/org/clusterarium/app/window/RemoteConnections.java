@@ -2,6 +2,7 @@ package org.clusterarium.app.window;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.clusterarium.app.servers.SshTunnel;
 import org.clusterarium.app.servers.remote.ConnectionTester;
 import org.clusterarium.app.servers.remote.Connector;
 import org.clusterarium.app.servers.remote.RemoteSession;
+import org.clusterarium.app.servers.survey.WallClock;
 import org.clusterarium.app.storage.EventLog;
 import org.clusterarium.app.storage.Keychain;
 import org.clusterarium.app.storage.Settings;
@@ -37,6 +39,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.migration.MigrationViewModel;
@@ -120,11 +123,29 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 threads);
     }
 
-    /** Connects to all saved deployments that the user has not closed. None of them is shown. */
+    /** Connects to all saved deployments that the user has not closed. None of them is shown. Blocks while it reads their last day. */
     void reconnect() {
-        saved().stream()
-                .filter(one -> one.listing().connects())
-                .forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
+        List<ConnectionSettings> wanted =
+                saved().stream().filter(one -> one.listing().connects()).toList();
+        recall(wanted);
+        wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
+    }
+
+    /** Last night comes first: many connections keep the processors busy for seconds, and a locked keychain holds them up for longer. */
+    private void recall(List<ConnectionSettings> wanted) {
+        long now = WallClock.micros();
+        Map<String, RecordedDay> days = new HashMap<>();
+        try {
+            for (ConnectionSettings one : wanted) {
+                if (one.listing().history().isLocal()) {
+                    days.put(one.name(), RecordedDay.read(recorder.history(), one.name(), now));
+                }
+            }
+            window.onWindowThread(() -> window.fleet().recall(days, now));
+        } catch (IOException | RuntimeException e) {
+            // the page History says why
+            LoggerFactory.getLogger(RemoteConnections.class).debug("The history was not read", e);
+        }
     }
 
     @Override

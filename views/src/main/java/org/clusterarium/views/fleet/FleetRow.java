@@ -21,13 +21,15 @@ import org.clusterarium.model.watch.Deployment;
  * @param deployment empty while the program is not connected
  * @param status empty while nothing was seen of it
  * @param recorded what the history had at the start, which is known before the status; empty until it is read
+ * @param recalledMicros when the history was read before connecting; 0 if it was not
  */
 public record FleetRow(
         String name,
         Optional<ConnectionSettings> settings,
         Optional<Deployment> deployment,
         Optional<DeploymentStatus> status,
-        Optional<RecordedDay> recorded) {
+        Optional<RecordedDay> recorded,
+        long recalledMicros) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
@@ -48,7 +50,8 @@ public record FleetRow(
                                 settings,
                                 deployment,
                                 Optional.of(master),
-                                Optional.empty()));
+                                Optional.empty(),
+                                recalledMicros));
     }
 
     /** Whether it is one of several masters of its deployment. */
@@ -81,14 +84,19 @@ public record FleetRow(
         return incidents().reversed().stream().findFirst();
     }
 
-    /** By the clock of the deployment; 0 while it is not connected. */
+    /** By the clock of the deployment, if it is connected. */
     long nowMicros() {
-        return deployment.map(Deployment::nowMicros).orElse(0L);
+        return deployment.map(Deployment::nowMicros).orElse(recalledMicros);
+    }
+
+    /** Whether the program is connected to it, or is about to connect. */
+    boolean isWatched() {
+        return deployment.isPresent() || recorded.isPresent();
     }
 
     private int rank() {
         return state().map(Enum::ordinal)
-                .orElse(deployment.isPresent() ? HealthState.values().length : HealthState.values().length + 1);
+                .orElse(isWatched() ? HealthState.values().length : HealthState.values().length + 1);
     }
 
     /** Equal for two rows if only their figures and the reason of their state differ. */

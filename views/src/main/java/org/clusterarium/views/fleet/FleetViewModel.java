@@ -3,6 +3,7 @@ package org.clusterarium.views.fleet;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,8 @@ public final class FleetViewModel {
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
     private final ObjectProperty<Optional<Notifications>> notifications = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<MigrationViewModel>> migration = new SimpleObjectProperty<>(Optional.empty());
+    private final Map<String, RecordedDay> recalled = new HashMap<>();
+    private long recalledMicros;
     private long restMicros;
     private long shownMicros;
 
@@ -138,6 +141,18 @@ public final class FleetViewModel {
                         .equals(rows.get().stream().map(FleetRow::outline).toList());
     }
 
+    /**
+     * Shows the last day of saved deployments to which the program is about to connect.
+     *
+     * @param days by the name of the connection
+     * @param nowMicros Unix time at which they were read
+     */
+    public void recall(Map<String, RecordedDay> days, long nowMicros) {
+        recalled.putAll(days);
+        recalledMicros = nowMicros;
+        refresh();
+    }
+
     /** Reads everything again. */
     public void refresh() {
         show(read());
@@ -152,6 +167,7 @@ public final class FleetViewModel {
         Map<String, DeploymentStatus> statuses = new LinkedHashMap<>();
         fleet.get().now().forEach(status -> statuses.put(status.name(), status));
         Map<String, RecordedDay> recorded = fleet.get().recorded();
+        recalled.keySet().removeAll(recorded.keySet());
         List<FleetRow> next = new ArrayList<>();
         Map<String, ConnectionSettings> closed = new LinkedHashMap<>();
         connections.get().ifPresent(known -> known.saved().forEach(saved -> closed.put(saved.name(), saved)));
@@ -162,11 +178,17 @@ public final class FleetViewModel {
                     saved.or(() -> one.remote().map(remote -> remote.settings())),
                     Optional.of(one),
                     Optional.ofNullable(statuses.get(one.name())),
-                    Optional.ofNullable(recorded.get(one.name()))));
+                    Optional.ofNullable(recorded.getOrDefault(one.name(), recalled.get(one.name()))),
+                    recalledMicros));
         }
         closed.values()
                 .forEach(saved -> next.add(new FleetRow(
-                        saved.name(), Optional.of(saved), Optional.empty(), Optional.empty(), Optional.empty())));
+                        saved.name(),
+                        Optional.of(saved),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.ofNullable(recalled.get(saved.name())),
+                        recalledMicros)));
         next.sort(FleetRow.WORST_FIRST);
         return List.copyOf(next);
     }

@@ -61,8 +61,8 @@ final class FleetWords {
     String answer(List<FleetRow> rows) {
         List<FleetRow> seen =
                 rows.stream().filter(row -> row.state().isPresent()).toList();
-        boolean isConnecting = rows.stream()
-                .anyMatch(row -> row.deployment().isPresent() && row.state().isEmpty());
+        boolean isConnecting =
+                rows.stream().anyMatch(row -> row.isWatched() && row.state().isEmpty());
         if (isConnecting && seen.stream().allMatch(row -> row.state().equals(Optional.of(HealthState.HEALTHY)))) {
             // it is too early to say that all are healthy
             return texts.get("connecting");
@@ -95,8 +95,7 @@ final class FleetWords {
         Stream<String> closed = worst.isEmpty()
                 ? Stream.empty()
                 : counted(
-                        "closed",
-                        rows.stream().filter(row -> row.deployment().isEmpty()).count());
+                        "closed", rows.stream().filter(row -> !row.isWatched()).count());
         return Stream.concat(others, closed).collect(Collectors.joining(texts.get("between")));
     }
 
@@ -106,7 +105,7 @@ final class FleetWords {
      */
     String night(List<FleetRow> rows, boolean isCalm) {
         List<FleetRow> kept = rows.stream()
-                .filter(row -> row.deployment().flatMap(Deployment::remote).isPresent())
+                .filter(row -> row.isWatched() && row.settings().isPresent())
                 .toList();
         if (kept.isEmpty() || kept.stream().anyMatch(row -> row.recorded().isEmpty())) {
             return "";
@@ -130,9 +129,7 @@ final class FleetWords {
 
     /** Such as "At risk". */
     String state(FleetRow row) {
-        return row.state()
-                .map(health::name)
-                .orElseGet(() -> texts.get(row.deployment().isPresent() ? "connecting" : "closed"));
+        return row.state().map(health::name).orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
     }
 
     /** Since when, as far as it was seen. */

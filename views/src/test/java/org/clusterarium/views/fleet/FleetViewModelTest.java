@@ -18,6 +18,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -136,6 +137,23 @@ class FleetViewModelTest {
 
         assertThat(FleetIncident.ofLastDay(fleet.rows().get())).containsExactly(new FleetIncident("shop", outage));
         assertThat(words.lastIncident(fleet.rows().get().getFirst())).endsWith(", 8.0 s");
+    }
+
+    @Test
+    void lastNightIsToldBeforeAnyConnectionIsOpen() {
+        Connections saved = (Connections) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connections.class},
+                (proxy, method, arguments) ->
+                        List.of(shop.remote().orElseThrow().settings()));
+        FleetViewModel starting = new FleetViewModel(List.of(), () -> Optional.of(saved));
+        Incident old = incident(shop.nowMicros() - 30 * 3_600 * SECOND, HealthState.OUTAGE);
+        Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
+
+        starting.recall(Map.of("shop", new RecordedDay(List.of(), List.of(old, outage), Map.of())), shop.nowMicros());
+
+        assertThat(FleetIncident.ofLastDay(starting.rows().get())).containsExactly(new FleetIncident("shop", outage));
+        assertThat(words.answer(starting.rows().get())).isEqualTo("Connecting…");
     }
 
     @Test
