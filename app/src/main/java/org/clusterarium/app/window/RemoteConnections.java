@@ -123,11 +123,16 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 threads);
     }
 
-    /** Connects to all saved deployments that the user has not closed. None of them is shown. Blocks while it reads their last day. */
-    void reconnect() {
+    /**
+     * Connects to all saved deployments that the user has not closed. None of them is shown. Blocks while it reads their last day.
+     *
+     * @param awaitPaint returns when that day is on the screen
+     */
+    void reconnect(Runnable awaitPaint) {
         List<ConnectionSettings> wanted =
                 saved().stream().filter(one -> one.listing().connects()).toList();
         recall(wanted);
+        awaitPaint.run();
         wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
     }
 

@@ -169,6 +169,16 @@ final class WindowHost {
         scene.addPostLayoutPulseListener(listener.get());
     }
 
+    /** Returns when the window has drawn what it was told so far, or after two seconds. */
+    void awaitPaint() {
+        CompletableFuture<Boolean> painted = new CompletableFuture<>();
+        Platform.runLater(() -> {
+            onFirstPaint(() -> painted.complete(true));
+            Platform.requestNextPulse();
+        });
+        painted.completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
+    }
+
     /** The dialogs of the operating system over this window, in its present language. */
     FileDialogs fileDialogs() {
         return new SystemFileDialogs(stage, this::texts);

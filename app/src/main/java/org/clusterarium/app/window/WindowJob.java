@@ -100,7 +100,7 @@ final class WindowJob {
             window.onWindowThread(() -> window.connections().set(Optional.of(connections)));
             switch (opening.join()) {
                 case Opening.Choice all -> {}
-                case Opening.All all -> connections.reconnect();
+                case Opening.All all -> connections.reconnect(host::awaitPaint);
                 case Opening.Lab lab -> lifecycle.start();
                 case Opening.Simulation simulation -> labs.simulations().open(simulation.scenario());
                 case Opening.Connection server -> connections.open(server, environment);

@@ -69,7 +69,10 @@ final class IncidentList extends ListView<Incident> {
         incidents.stream()
                 .filter(one -> start.equals(Optional.of(one.startMicros()))
                         && !one.equals(getSelectionModel().getSelectedItem()))
-                .forEach(getSelectionModel()::select);
+                .forEach(one -> {
+                    getSelectionModel().select(one);
+                    scrollTo(one);
+                });
     }
 
     private String text(Incident incident) {

@@ -135,7 +135,7 @@ final class PictureView extends StackPane {
         VBox.setVgrow(all, Priority.ALWAYS);
         answer = new AnswerView(window, sentence, messages);
         // the page may scroll sideways, but its answer is read without that
-        answer.maxWidthProperty().bind(widthProperty());
+        answer.maxWidthProperty().bind(widthProperty().map(width -> width.doubleValue() - 2 * window.em()));
         sheet = new VBox(all);
         RoomyPane room = new RoomyPane(window, sheet);
         subscriptions.add(room::dispose);

@@ -53,6 +53,8 @@ public final class WindowView extends StackPane {
     /** A longer pause between two frames (a sleeping machine) does not run replayed time ahead by more than this. */
     private static final long LONGEST_FRAME_MICROS = FramePace.UNSEEN_CALM / NANOS_PER_MICRO;
 
+    private static final int FRAMES_FOR_FLEET = 100;
+
     private final WindowViewModel window;
     private final FrameDriver driver;
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -137,8 +139,8 @@ public final class WindowView extends StackPane {
         if (audience() != FramePace.Audience.NOBODY) {
             draw();
         }
-        // the third frame begins when the first is on the screen
-        if (content != null && ++frames == 3) {
+        // the third frame begins when the first is on the screen; the page of all deployments gives its answer first
+        if (content != null && ++frames == (window.page().get() instanceof Page.All ? FRAMES_FOR_FLEET : 3)) {
             content.deployment();
         }
     }
