@@ -120,112 +120,63 @@ public final class ClusterariumCommand extends BaseCommand {
         return spec;
     }
 
-    /** Each case returns an Object by itself. With a common type, Java would load the classes of all commands to verify this method. */
+    /** Not a switch expression: Java would load the classes of all commands to verify that they have its type. */
     private static Object command(String name) {
+        Object command;
         switch (name) {
-            case "cluster check":
-                return new CheckCommand();
-            case "cluster info":
-                return new CheckCommand.Info();
-            case "cluster call":
-                return new CallCommand();
-            case "cluster slowlog":
-                return new InvestigationCommand.Slowlog();
-            case "cluster clients":
-                return new InvestigationCommand.Clients();
-            case "cluster config":
-                return new InvestigationCommand.Config();
-            case "cluster latency":
-                return new InvestigationCommand.Latency();
-            case "cluster key":
-                return new KeyCommand.Show();
-            case "cluster keys":
-                return new KeyCommand.Find();
-            case "cluster hotkeys":
-                return new InvestigationCommand.Hotkeys();
-            case "cluster create":
-                return new CreateCommand();
-            case "cluster fix":
-                return new FixCommand();
-            case "cluster reshard":
-                return new ReshardCommand();
-            case "cluster rebalance":
-                return new RebalanceCommand();
-            case "cluster add-node":
-                return new NodeCommands.Add();
-            case "cluster remove-node":
-                return new NodeCommands.Remove();
-            case "cluster replicate":
-                return new NodeCommands.Replicate();
-            case "cluster failover":
-                return new NodeCommands.Failover();
-            case "cluster maintenance":
-                return new NodeCommands.Maintenance();
-            case "cluster set-timeout":
-                return new SetTimeoutCommand();
-            case "cluster set-config":
-                return new NodeCommands.SetConfig();
-            case "cluster edit-key":
-                return new EditKeyCommand();
-            case "cluster import":
-                return new ImportCommand();
-            case "cluster backup":
-                return new BackupCommands.Backup();
-            case "cluster restore":
-                return new BackupCommands.Restore();
-            case "cluster plan":
-                return new PlanCommands.Show();
-            case "cluster apply":
-                return new PlanCommands.Apply();
-            case "cluster resume":
-                return new ResumeCommand();
-            case "sentinel check":
-                return new SentinelCheckCommand();
-            case "sentinel info":
-                return new SentinelCheckCommand.Info();
-            case "sentinel failover":
-                return new SentinelCommand.Failover();
-            case "sentinel reset":
-                return new SentinelCommand.Reset();
-            case "sentinel monitor":
-                return new SentinelCommand.Monitor();
-            case "sentinel remove":
-                return new SentinelCommand.Remove();
-            case "sentinel set":
-                return new SentinelCommand.SetOption();
-            case "keys report":
-                return new KeysReportCommand();
-            case "incident list":
-                return new IncidentCommand.ListAll();
-            case "incident show":
-                return new IncidentCommand.Show();
-            case "incident read":
-                return new ReadLogsCommand();
-            case "lab run":
-                return new LabRunCommand();
-            case "lab test":
-                return new LabTestCommand();
-            case "lab demo":
-                return new LabRunCommand.Demo();
-            case "sim show":
-                return new SimulationCommand.Show();
-            case "sim page":
-                return new PageCommand();
-            case "sim lessons":
-                return new PageCommand.Lessons();
-            case "sim forecast":
-                return new ForecastCommand();
-            case "sim replay":
-                return new SimulationCommand.Replay();
-            case "sim run":
-                return new SimRunCommand();
-            case "migrate":
-                return new MigrateCommand();
-            case "watch":
-                return new WatchCommand();
-            default:
-                throw new IllegalArgumentException(name);
+            case "cluster check" -> command = new CheckCommand();
+            case "cluster info" -> command = new CheckCommand.Info();
+            case "cluster call" -> command = new CallCommand();
+            case "cluster slowlog" -> command = new InvestigationCommand.Slowlog();
+            case "cluster clients" -> command = new InvestigationCommand.Clients();
+            case "cluster config" -> command = new InvestigationCommand.Config();
+            case "cluster latency" -> command = new InvestigationCommand.Latency();
+            case "cluster key" -> command = new KeyCommand.Show();
+            case "cluster keys" -> command = new KeyCommand.Find();
+            case "cluster hotkeys" -> command = new InvestigationCommand.Hotkeys();
+            case "cluster create" -> command = new CreateCommand();
+            case "cluster fix" -> command = new FixCommand();
+            case "cluster reshard" -> command = new ReshardCommand();
+            case "cluster rebalance" -> command = new RebalanceCommand();
+            case "cluster add-node" -> command = new NodeCommands.Add();
+            case "cluster remove-node" -> command = new NodeCommands.Remove();
+            case "cluster replicate" -> command = new NodeCommands.Replicate();
+            case "cluster failover" -> command = new NodeCommands.Failover();
+            case "cluster maintenance" -> command = new NodeCommands.Maintenance();
+            case "cluster set-timeout" -> command = new SetTimeoutCommand();
+            case "cluster set-config" -> command = new NodeCommands.SetConfig();
+            case "cluster edit-key" -> command = new EditKeyCommand();
+            case "cluster import" -> command = new ImportCommand();
+            case "cluster backup" -> command = new BackupCommands.Backup();
+            case "cluster restore" -> command = new BackupCommands.Restore();
+            case "cluster plan" -> command = new PlanCommands.Show();
+            case "cluster apply" -> command = new PlanCommands.Apply();
+            case "cluster resume" -> command = new ResumeCommand();
+            case "sentinel check" -> command = new SentinelCheckCommand();
+            case "sentinel info" -> command = new SentinelCheckCommand.Info();
+            case "sentinel failover" -> command = new SentinelCommand.Failover();
+            case "sentinel reset" -> command = new SentinelCommand.Reset();
+            case "sentinel monitor" -> command = new SentinelCommand.Monitor();
+            case "sentinel remove" -> command = new SentinelCommand.Remove();
+            case "sentinel set" -> command = new SentinelCommand.SetOption();
+            case "keys report" -> command = new KeysReportCommand();
+            case "incident list" -> command = new IncidentCommand.ListAll();
+            case "incident show" -> command = new IncidentCommand.Show();
+            case "incident read" -> command = new ReadLogsCommand();
+            case "lab run" -> command = new LabRunCommand();
+            case "lab test" -> command = new LabTestCommand();
+            case "lab demo" -> command = new LabRunCommand.Demo();
+            case "sim show" -> command = new SimulationCommand.Show();
+            case "sim page" -> command = new PageCommand();
+            case "sim lessons" -> command = new PageCommand.Lessons();
+            case "sim forecast" -> command = new ForecastCommand();
+            case "sim replay" -> command = new SimulationCommand.Replay();
+            case "sim run" -> command = new SimRunCommand();
+            case "migrate" -> command = new MigrateCommand();
+            case "watch" -> command = new WatchCommand();
+            default -> throw new IllegalArgumentException(name);
         }
+        return command;
     }
 
     @Override
