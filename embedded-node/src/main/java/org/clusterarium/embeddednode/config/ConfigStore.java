@@ -119,7 +119,7 @@ public final class ConfigStore implements NodeConfig {
         if (directive == null) {
             throw new ConfigException("Bad directive or wrong number of arguments");
         }
-        boolean several = directive.takesSeveral();
+        boolean several = directive.type.takesSeveral();
         if (arguments.isEmpty() || (!several && arguments.size() != 1)) {
             throw new ConfigException("wrong number of arguments");
         }
@@ -128,13 +128,9 @@ public final class ConfigStore implements NodeConfig {
     }
 
     private <T> void parse(Directive<T> directive, List<String> arguments, boolean addingUp) throws ConfigException {
-        try {
-            @SuppressWarnings("unchecked")
-            T earlier = addingUp ? (T) values[directive.index()] : null;
-            set(directive, directive.parse(arguments, earlier));
-        } catch (DirectiveType.InvalidValueException e) {
-            throw new ConfigException(e.text());
-        }
+        @SuppressWarnings("unchecked")
+        T earlier = addingUp ? (T) values[directive.index()] : null;
+        set(directive, directive.type.parse(arguments, earlier));
     }
 
     /**
@@ -143,7 +139,7 @@ public final class ConfigStore implements NodeConfig {
      * @throws ConfigException when the value is not valid
      */
     public void setAtRuntime(Directive<?> directive, String value) throws ConfigException {
-        boolean several = directive.takesSeveral() && !value.isEmpty();
+        boolean several = directive.type.takesSeveral() && !value.isEmpty();
         parse(directive, several ? List.of(value.trim().split(" +")) : List.of(value), false);
     }
 
@@ -171,12 +167,12 @@ public final class ConfigStore implements NodeConfig {
 
     /** A value as CONFIG GET shows it. */
     public <T> String show(Directive<T> directive) {
-        return directive.show(get(directive));
+        return directive.type.show(get(directive));
     }
 
     /** A value as a file has it, null when the directive is to be left out. */
     <T> @Nullable String written(Directive<T> directive) {
-        return directive.written(get(directive));
+        return directive.type.written(get(directive));
     }
 
     <T> boolean isDefault(Directive<T> directive) {

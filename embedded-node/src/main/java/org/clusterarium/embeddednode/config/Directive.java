@@ -1,7 +1,6 @@
 package org.clusterarium.embeddednode.config;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration directive of redis.conf.
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Directive<T> {
     private final String name;
     private final T defaultValue;
-    private final DirectiveType<T> type;
+    final DirectiveType<T> type;
     private int index = -1;
     private boolean fixed;
     private boolean secret;
@@ -70,22 +69,5 @@ public final class Directive<T> {
     /** Whether the value must not be written to logs. */
     public boolean isSecret() {
         return secret;
-    }
-
-    boolean takesSeveral() {
-        return type.takesSeveral();
-    }
-
-    T parse(List<String> arguments, @Nullable T earlier) throws DirectiveType.InvalidValueException {
-        return type.parse(arguments, earlier);
-    }
-
-    String show(T value) {
-        return type.show(value);
-    }
-
-    @Nullable
-    String written(T value) {
-        return type.written(value);
     }
 }

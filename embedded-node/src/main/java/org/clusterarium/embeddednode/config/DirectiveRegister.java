@@ -30,6 +30,11 @@ final class DirectiveRegister {
         return add(new Directive<>(name, value, new DirectiveTypes.Text()).alias(aliases));
     }
 
+    /** One word of a few. */
+    Directive<String> word(String name, String value, String... choices) {
+        return add(new Directive<>(name, value, new DirectiveTypes.Word(List.of(choices))));
+    }
+
     <T> Directive<T> add(Directive<T> directive) {
         directive.register(directives.size());
         directives.add(directive);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** How a directive's value is written in redis.conf (the typed configurations of config.c). */
 abstract class DirectiveType<T> {
     /** Reads the arguments; {@code earlier} is what earlier lines of the same file made of it, null for the first. */
-    abstract T parse(List<String> arguments, @Nullable T earlier) throws InvalidValueException;
+    abstract T parse(List<String> arguments, @Nullable T earlier) throws ConfigException;
 
     /** As CONFIG GET shows it. */
     String show(T value) {
@@ -22,18 +22,5 @@ abstract class DirectiveType<T> {
     /** Whether several arguments are one value. */
     boolean takesSeveral() {
         return false;
-    }
-
-    /** A value that the directive cannot take; the message is redis-server's. */
-    static final class InvalidValueException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        InvalidValueException(String message) {
-            super(message, null, false, false);
-        }
-
-        String text() {
-            return String.valueOf(getMessage());
-        }
     }
 }

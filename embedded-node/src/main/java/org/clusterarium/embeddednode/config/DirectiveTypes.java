@@ -11,10 +11,10 @@ final class DirectiveTypes {
     /** {@code yes} or {@code no}. */
     static final class YesNo extends DirectiveType<Boolean> {
         @Override
-        Boolean parse(List<String> arguments, @Nullable Boolean earlier) throws InvalidValueException {
+        Boolean parse(List<String> arguments, @Nullable Boolean earlier) throws ConfigException {
             String word = arguments.get(0);
             if (!word.equalsIgnoreCase("yes") && !word.equalsIgnoreCase("no")) {
-                throw new InvalidValueException("argument must be 'yes' or 'no'");
+                throw new ConfigException("argument must be 'yes' or 'no'");
             }
             return word.equalsIgnoreCase("yes");
         }
@@ -36,19 +36,18 @@ final class DirectiveTypes {
         }
 
         @Override
-        Long parse(List<String> arguments, @Nullable Long earlier) throws InvalidValueException {
+        Long parse(List<String> arguments, @Nullable Long earlier) throws ConfigException {
             try {
                 return inRange(Long.parseLong(arguments.get(0)), least, most);
             } catch (NumberFormatException e) {
-                throw new InvalidValueException("argument couldn't be parsed into an integer");
+                throw new ConfigException("argument couldn't be parsed into an integer");
             }
         }
     }
 
-    private static long inRange(long value, long least, long most) throws DirectiveType.InvalidValueException {
+    private static long inRange(long value, long least, long most) throws ConfigException {
         if (value < least || value > most) {
-            throw new DirectiveType.InvalidValueException(
-                    "argument must be between " + least + " and " + most + " inclusive");
+            throw new ConfigException("argument must be between " + least + " and " + most + " inclusive");
         }
         return value;
     }
@@ -66,7 +65,7 @@ final class DirectiveTypes {
         }
 
         @Override
-        Long parse(List<String> arguments, @Nullable Long earlier) throws InvalidValueException {
+        Long parse(List<String> arguments, @Nullable Long earlier) throws ConfigException {
             String text = arguments.get(0).toLowerCase(Locale.ROOT);
             int digits = 0;
             while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
@@ -76,7 +75,7 @@ final class DirectiveTypes {
                 long factor = factor(text.substring(digits));
                 return inRange(Math.multiplyExact(Long.parseLong(text.substring(0, digits)), factor), least, most);
             } catch (NumberFormatException | ArithmeticException e) {
-                throw new InvalidValueException("argument must be a memory value");
+                throw new ConfigException("argument must be a memory value");
             }
         }
 
@@ -115,11 +114,10 @@ final class DirectiveTypes {
         }
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             String word = arguments.get(0).toLowerCase(Locale.ROOT);
             if (!choices.contains(word)) {
-                throw new InvalidValueException(
-                        "argument(s) must be one of the following: " + String.join(", ", choices));
+                throw new ConfigException("argument(s) must be one of the following: " + String.join(", ", choices));
             }
             return word;
         }
@@ -148,13 +146,13 @@ final class DirectiveTypes {
         }
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             String name = arguments.get(0);
             if (name.indexOf('/') >= 0 || name.indexOf('\\') >= 0) {
-                throw new InvalidValueException(directive + " can't be a path, just a filename");
+                throw new ConfigException(directive + " can't be a path, just a filename");
             }
             if (name.isEmpty()) {
-                throw new InvalidValueException(directive + " can't be empty");
+                throw new ConfigException(directive + " can't be empty");
             }
             return name;
         }
@@ -174,9 +172,9 @@ final class DirectiveTypes {
         }
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             if (arguments.size() > most) {
-                throw new InvalidValueException("wrong number of arguments");
+                throw new ConfigException("wrong number of arguments");
             }
             return String.join(" ", arguments).trim();
         }

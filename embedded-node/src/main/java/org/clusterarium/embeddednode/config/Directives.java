@@ -1,8 +1,6 @@
 package org.clusterarium.embeddednode.config;
 
-import java.util.List;
 import org.clusterarium.embeddednode.config.DirectiveTypes.FileName;
-import org.clusterarium.embeddednode.config.DirectiveTypes.Word;
 import org.clusterarium.embeddednode.config.DirectiveTypes.Words;
 import org.clusterarium.embeddednode.config.SpecialTypes.MasterAddress;
 import org.clusterarium.embeddednode.config.SpecialTypes.SavePoints;
@@ -49,20 +47,20 @@ public final class Directives {
     public static final Directive<String> PIDFILE = ALL.text("pidfile", "").fixed();
     public static final Directive<String> LOGFILE = ALL.text("logfile", "").fixed();
     public static final Directive<String> LOGLEVEL =
-            ALL.add(new Directive<>("loglevel", "notice", new Word(List.of("debug", "verbose", "notice", "warning"))));
+            ALL.word("loglevel", "notice", "debug", "verbose", "notice", "warning");
     public static final Directive<String> DIR = ALL.text("dir", ".").fixed();
     public static final Directive<Long> DATABASES =
             ALL.number("databases", 16, 1, MOST_INT).fixed();
     public static final Directive<Boolean> PROTECTED_MODE = ALL.yesNo("protected-mode", true);
     public static final Directive<String> ENABLE_DEBUG_COMMAND =
-            ALL.add(new Directive<>("enable-debug-command", "no", new Word(List.of("no", "yes", "local"))).fixed());
+            ALL.word("enable-debug-command", "no", "no", "yes", "local").fixed();
     public static final Directive<String> REQUIREPASS =
             ALL.text("requirepass", "").secret();
     /** File with the users; empty: they are lines of the configuration file. */
     public static final Directive<String> ACLFILE = ALL.text("aclfile", "").fixed();
     /** Whether new users may use all channels ({@code allchannels}) or none. */
-    public static final Directive<String> ACL_PUBSUB_DEFAULT = ALL.add(
-            new Directive<>("acl-pubsub-default", "resetchannels", new Word(List.of("allchannels", "resetchannels"))));
+    public static final Directive<String> ACL_PUBSUB_DEFAULT =
+            ALL.word("acl-pubsub-default", "resetchannels", "allchannels", "resetchannels");
 
     public static final Directive<Long> ACLLOG_MAX_LEN = ALL.number("acllog-max-len", 128, 0, Long.MAX_VALUE);
     public static final Directive<String> MASTERAUTH =
@@ -98,8 +96,7 @@ public final class Directives {
             ALL.add(new Directive<>("appendfilename", "appendonly.aof", new FileName("appendfilename")).fixed());
     public static final Directive<String> APPENDDIRNAME =
             ALL.add(new Directive<>("appenddirname", "appendonlydir", new FileName("appenddirname")).fixed());
-    public static final Directive<String> APPENDFSYNC =
-            ALL.add(new Directive<>("appendfsync", "everysec", new Word(List.of("everysec", "always", "no"))));
+    public static final Directive<String> APPENDFSYNC = ALL.word("appendfsync", "everysec", "everysec", "always", "no");
     public static final Directive<Boolean> AOF_LOAD_TRUNCATED = ALL.yesNo("aof-load-truncated", true);
     /** Percent by which the AOF must have grown since it was rewritten to be rewritten by itself; 0: never. */
     public static final Directive<Long> AUTO_AOF_REWRITE_PERCENTAGE =
@@ -136,18 +133,17 @@ public final class Directives {
     public static final Directive<String> LATENCY_PERCENTILES = ALL.add(new Directive<>(
             "latency-tracking-info-percentiles", "50 99 99.9", new DirectiveTypes.Words(Integer.MAX_VALUE)));
     /** An LFU policy also makes the node count accesses. */
-    public static final Directive<String> MAXMEMORY_POLICY = ALL.add(new Directive<>(
+    public static final Directive<String> MAXMEMORY_POLICY = ALL.word(
             "maxmemory-policy",
             "noeviction",
-            new Word(List.of(
-                    "volatile-lru",
-                    "volatile-lfu",
-                    "volatile-random",
-                    "volatile-ttl",
-                    "allkeys-lru",
-                    "allkeys-lfu",
-                    "allkeys-random",
-                    "noeviction"))));
+            "volatile-lru",
+            "volatile-lfu",
+            "volatile-random",
+            "volatile-ttl",
+            "allkeys-lru",
+            "allkeys-lfu",
+            "allkeys-random",
+            "noeviction");
     /** Minutes; 0 for never. */
     public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MOST_INT);
 
@@ -192,8 +188,8 @@ public final class Directives {
     public static final Directive<Long> CLUSTER_ANNOUNCE_PORT = ALL.number("cluster-announce-port", 0, 0, 65535);
     public static final Directive<Long> CLUSTER_ANNOUNCE_BUS_PORT =
             ALL.number("cluster-announce-bus-port", 0, 0, 65535);
-    public static final Directive<String> CLUSTER_PREFERRED_ENDPOINT_TYPE = ALL.add(new Directive<>(
-            "cluster-preferred-endpoint-type", "ip", new Word(List.of("ip", "hostname", "unknown-endpoint"))));
+    public static final Directive<String> CLUSTER_PREFERRED_ENDPOINT_TYPE =
+            ALL.word("cluster-preferred-endpoint-type", "ip", "ip", "hostname", "unknown-endpoint");
     /** Of Valkey 8: whether CLUSTER SLOT-STATS counts time and traffic of each slot. */
     public static final Directive<Boolean> CLUSTER_SLOT_STATS_ENABLED = ALL.yesNo("cluster-slot-stats-enabled", false);
     /** Of Valkey 9: how many migrations of slots CLUSTER GETSLOTMIGRATIONS remembers. */

@@ -38,10 +38,10 @@ public enum EventClass {
     /** The type of the directive. */
     static final class Letters extends DirectiveType<String> {
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             String given = arguments.get(0);
             if (!given.matches("[A" + ALL + "nKEm]*")) {
-                throw new InvalidValueException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+                throw new ConfigException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
             }
             StringBuilder letters = new StringBuilder();
             Arrays.stream(values()).filter(kind -> kind.isIn(given)).forEach(kind -> letters.append(kind.letter));

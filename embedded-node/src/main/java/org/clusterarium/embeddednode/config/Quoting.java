@@ -29,21 +29,26 @@ public final class Quoting {
     public static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            quoted.append(
-                    switch (letter) {
-                        case '\\', '"' -> "\\" + letter;
-                        case '\n' -> "\\n";
-                        case '\r' -> "\\r";
-                        case '\t' -> "\\t";
-                        case 7 -> "\\a";
-                        case '\b' -> "\\b";
-                        default ->
-                            letter < FIRST_PRINTABLE || letter == DELETE
-                                    ? String.format("\\x%02x", (int) letter)
-                                    : String.valueOf(letter);
-                    });
+            quoted.append(escaped(text.charAt(i)));
         }
         return quoted.append('"').toString();
+    }
+
+    /** A character as it stands between double quotes. */
+    public static String escaped(char letter) {
+        return switch (letter) {
+            case '\\', '"' -> "\\" + letter;
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            case 7 -> "\\a";
+            case '\b' -> "\\b";
+            default -> letter < FIRST_PRINTABLE || letter == DELETE ? hex(letter) : String.valueOf(letter);
+        };
+    }
+
+    /** The escape of a byte, from 0 to 255. */
+    public static String hex(int value) {
+        return String.format("\\x%02x", value);
     }
 }

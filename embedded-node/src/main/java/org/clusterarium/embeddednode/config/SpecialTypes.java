@@ -18,18 +18,18 @@ final class SpecialTypes {
         }
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             if (arguments.size() == 1 && arguments.get(0).isEmpty()) {
                 return "";
             }
             List<String> numbers =
                     arguments.size() == 1 ? List.of(arguments.get(0).trim().split(" +")) : arguments;
             if (numbers.size() % 2 != 0) {
-                throw new InvalidValueException("Invalid save parameters");
+                throw new ConfigException("Invalid save parameters");
             }
             for (int i = 0; i < numbers.size(); i++) {
                 if (!numbers.get(i).matches("\\d{1,9}") || (i % 2 == 0 && Integer.parseInt(numbers.get(i)) < 1)) {
-                    throw new InvalidValueException("Invalid save parameters");
+                    throw new ConfigException("Invalid save parameters");
                 }
             }
             String points = String.join(" ", numbers);
@@ -42,16 +42,16 @@ final class SpecialTypes {
         private static final int MOST_PORT = 65535;
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             if (arguments.size() != 2) {
-                throw new InvalidValueException("wrong number of arguments");
+                throw new ConfigException("wrong number of arguments");
             }
             if (arguments.get(0).equalsIgnoreCase("no") && arguments.get(1).equalsIgnoreCase("one")) {
                 return "";
             }
             String port = arguments.get(1);
             if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > MOST_PORT) {
-                throw new InvalidValueException("Invalid master port");
+                throw new ConfigException("Invalid master port");
             }
             return arguments.get(0) + " " + port;
         }
@@ -74,21 +74,21 @@ final class SpecialTypes {
         private static final DirectiveTypes.Memory SIZE = new DirectiveTypes.Memory(0, Long.MAX_VALUE);
 
         @Override
-        String parse(List<String> arguments, @Nullable String earlier) throws InvalidValueException {
+        String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
             List<String> words = new ArrayList<>();
             arguments.forEach(argument -> words.addAll(List.of(argument.trim().split(" +"))));
             if (words.isEmpty() || words.size() % WORDS_PER_CLASS != 0) {
-                throw new InvalidValueException("Wrong number of arguments in buffer limit configuration.");
+                throw new ConfigException("Wrong number of arguments in buffer limit configuration.");
             }
             Map<String, String> limits = classes(earlier == null ? AcceptedDirectives.OUTPUT_LIMITS : earlier);
             for (int at = 0; at < words.size(); at += WORDS_PER_CLASS) {
                 String name = words.get(at).toLowerCase(Locale.ROOT).replace("replica", "slave");
                 if (!limits.containsKey(name)) {
-                    throw new InvalidValueException("Invalid client class specified in buffer limit configuration.");
+                    throw new ConfigException("Invalid client class specified in buffer limit configuration.");
                 }
                 String seconds = words.get(at + 3);
                 if (!seconds.matches("\\d{1,9}")) {
-                    throw new InvalidValueException(
+                    throw new ConfigException(
                             "Error in hard, soft or soft_seconds setting in buffer limit configuration.");
                 }
                 limits.put(name, size(words.get(at + 1)) + " " + size(words.get(at + 2)) + " " + seconds);
@@ -101,7 +101,7 @@ final class SpecialTypes {
             return text.toString();
         }
 
-        private static Long size(String text) throws InvalidValueException {
+        private static Long size(String text) throws ConfigException {
             return SIZE.parse(List.of(text), null);
         }
 
@@ -123,12 +123,12 @@ final class SpecialTypes {
     /** One of the servers whose behaviour a node can have. */
     static final class Version extends DirectiveType<ServerVersion> {
         @Override
-        ServerVersion parse(List<String> arguments, @Nullable ServerVersion earlier) throws InvalidValueException {
+        ServerVersion parse(List<String> arguments, @Nullable ServerVersion earlier) throws ConfigException {
             ServerVersion version = ServerVersion.of(arguments.get(0));
             if (version != null) {
                 return version;
             }
-            throw new InvalidValueException(
+            throw new ConfigException(
                     "argument(s) must be one of the following: " + String.join(", ", ServerVersion.labels()));
         }
 

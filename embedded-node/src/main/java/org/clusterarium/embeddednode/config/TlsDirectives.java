@@ -1,8 +1,5 @@
 package org.clusterarium.embeddednode.config;
 
-import java.util.List;
-import org.clusterarium.embeddednode.config.DirectiveTypes.Word;
-
 /** The directives of TLS, as in redis-server 7.0. Unlike there, CONFIG SET cannot change ports and certificates. Files are PEM. */
 public final class TlsDirectives {
     /** 0 for no TLS. */
@@ -43,7 +40,7 @@ public final class TlsDirectives {
         client = Identity.named(all, "tls-client-");
         caCertFile = all.text("tls-ca-cert-file", "").fixed();
         caCertDir = all.text("tls-ca-cert-dir", "").fixed();
-        authClients = all.add(new Directive<>("tls-auth-clients", "yes", new Word(List.of("no", "yes", "optional"))));
+        authClients = all.word("tls-auth-clients", "yes", "no", "yes", "optional");
         protocols = all.text("tls-protocols", "").fixed();
         replication = all.yesNo("tls-replication", false).fixed();
         cluster = all.yesNo("tls-cluster", false).fixed();

@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.core;
 
+import org.clusterarium.embeddednode.data.keyspace.Database;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** One execution of a command. */
@@ -11,6 +13,14 @@ public interface CommandCall {
 
     default ReplyWriter reply() {
         return client().reply();
+    }
+
+    /** All databases of the node. A Sentinel has none. */
+    Databases keyspace();
+
+    /** The database that the client has selected. */
+    default Database db() {
+        return keyspace().db(client().db);
     }
 
     /** Whether EXEC or a script runs it: their other commands belong together with it. */

@@ -114,7 +114,7 @@ final class AofFiles implements Closeable {
             openNextIncrement();
         } else if (wanted == AofIncrement.AFTERWARDS) {
             closeIncrement();
-            increment = open(aside(), true);
+            increment = Durable.create(aside());
         }
         rewriting = wanted;
         return temporaryBase();
@@ -127,7 +127,7 @@ final class AofFiles implements Closeable {
     private void openNextIncrement() throws IOException {
         long number = manifest.highest('i') + 1;
         String file = name() + "." + number + ".incr.aof";
-        FileChannel next = open(folder().resolve(file), true);
+        FileChannel next = Durable.create(folder().resolve(file));
         try {
             save(manifest.with(new AofManifest.Entry(file, number, 'i')));
         } catch (IOException e) {
@@ -139,14 +139,6 @@ final class AofFiles implements Closeable {
         }
         closeIncrement();
         increment = next;
-    }
-
-    private static FileChannel open(Path file, boolean empty) throws IOException {
-        return FileChannel.open(
-                file,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                empty ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND);
     }
 
     private void save(AofManifest successor) throws IOException {
@@ -252,7 +244,8 @@ final class AofFiles implements Closeable {
                 openNextIncrement();
                 return increment();
             }
-            open = open(folder().resolve(last.file()), false);
+            open = FileChannel.open(
+                    folder().resolve(last.file()), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             increment = open;
         }
         return open;

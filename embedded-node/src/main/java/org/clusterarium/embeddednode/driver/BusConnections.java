@@ -47,10 +47,7 @@ final class BusConnections {
             return;
         }
         BusConnection connection = new BusConnection(driver, this, open.link());
-        Bootstrap bootstrap = driver.outbound(connection, Directives.TLS.cluster);
-        if (!open.sourceIp().isEmpty()) {
-            bootstrap.localAddress(new InetSocketAddress(open.sourceIp(), 0));
-        }
+        Bootstrap bootstrap = driver.outbound(connection, Directives.TLS.cluster, open.sourceIp());
         Channel channel = bootstrap
                 .connect(peer)
                 .addListener(done -> {

@@ -8,9 +8,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.LogLevel;
-import org.jspecify.annotations.Nullable;
 
 /** The sockets of clients. */
 final class ClientConnections {
@@ -39,12 +39,6 @@ final class ClientConnections {
         connections.remove(connection.id());
     }
 
-    @Nullable
-    private Channel channel(long client) {
-        ClientConnection connection = connections.get(client);
-        return connection == null ? null : connection.channel();
-    }
-
     void reply(Effect.Reply reply) {
         ClientConnection connection = connections.get(reply.client());
         Channel channel = connection == null ? null : connection.channel();
@@ -67,32 +61,20 @@ final class ClientConnections {
         driver.flusher.add(channel);
     }
 
-    void subscribes(long client, boolean subscribed) {
-        ClientConnection connection = connections.get(client);
-        if (connection != null) {
-            connection.subscribes(subscribed);
-        }
-    }
-
     void close(long client) {
-        Channel channel = channel(client);
+        ClientConnection connection = connections.get(client);
+        Channel channel = connection == null ? null : connection.channel();
         if (channel != null) {
             channel.write(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             driver.flusher.add(channel);
         }
     }
 
-    void suspend(long client, boolean suspended) {
+    /** Does nothing for a client that is gone. */
+    void ifOpen(long client, Consumer<ClientConnection> action) {
         ClientConnection connection = connections.get(client);
         if (connection != null) {
-            connection.suspend(suspended);
-        }
-    }
-
-    void authenticated(long client) {
-        ClientConnection connection = connections.get(client);
-        if (connection != null) {
-            connection.authenticated();
+            action.accept(connection);
         }
     }
 

@@ -52,9 +52,14 @@ final class Durable {
         return reason == null ? cause.toString() : reason;
     }
 
+    /** Opens a new or emptied file for writing. */
+    static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
     static void write(Path file, byte[] content, boolean fsync) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileChannel channel = create(file)) {
             writeFully(channel, ByteBuffer.wrap(content));
             if (fsync) {
                 channel.force(true);

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** A large file that is written in parts beside its final place. Used by one thread at a time. */
 final class ImageFile {
@@ -17,21 +16,10 @@ final class ImageFile {
     private final NodeDisk disk;
     private long unsynced;
 
-    private ImageFile(Path temporary, FileChannel channel, NodeDisk disk) {
+    ImageFile(Path temporary, NodeDisk disk) throws IOException {
         this.temporary = temporary;
-        this.channel = channel;
+        this.channel = Durable.create(temporary);
         this.disk = disk;
-    }
-
-    static ImageFile create(Path temporary, NodeDisk disk) throws IOException {
-        return new ImageFile(
-                temporary,
-                FileChannel.open(
-                        temporary,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING),
-                disk);
     }
 
     Path temporary() {

@@ -106,9 +106,10 @@ final class NodeDriver {
         return mayTalkTo(server) && network.leadsTo(Sockets.ip(server), server.getPort());
     }
 
-    /** A connection to another server, before it is opened. */
-    Bootstrap outbound(ChannelHandler handler, Directive<Boolean> usesTls) {
+    /** A connection to another server, before it is opened. An empty source IP leaves the choice to the system. */
+    Bootstrap outbound(ChannelHandler handler, Directive<Boolean> usesTls, String sourceIp) {
         return new Bootstrap()
+                .localAddress(sourceIp.isEmpty() ? null : new InetSocketAddress(sourceIp, 0))
                 .handler(pipelines.ofOutbound(handler, usesTls))
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -205,11 +206,11 @@ final class NodeDriver {
         if (effect instanceof Effect.CloseClient close) {
             clients.close(close.client());
         } else if (effect instanceof Effect.SuspendClient suspend) {
-            clients.suspend(suspend.client(), suspend.suspended());
+            clients.ifOpen(suspend.client(), client -> client.suspend(suspend.suspended()));
         } else if (effect instanceof Effect.ClientSubscribes subscribes) {
-            clients.subscribes(subscribes.client(), subscribes.subscribed());
+            clients.ifOpen(subscribes.client(), client -> client.subscribes(subscribes.subscribed()));
         } else if (effect instanceof Effect.ClientAuthenticated authenticated) {
-            clients.authenticated(authenticated.client());
+            clients.ifOpen(authenticated.client(), ClientConnection::authenticated);
         } else if (effect instanceof Effect.OpenBusLink open) {
             bus.open(open);
         } else if (effect instanceof Effect.CloseBusLink close) {

@@ -98,7 +98,7 @@ final class NodeFiles implements Closeable {
 
     /** A large file at a temporary place. */
     ImageFile create(Path temporary) throws IOException {
-        return ImageFile.create(temporary, disk);
+        return new ImageFile(temporary, disk);
     }
 
     void publishRdb(Path temporary) throws IOException {

@@ -48,10 +48,7 @@ final class OutboundConnections {
         }
         boolean isReplication = kind.equals(Kind.MASTER) || driver.config.isForSentinel();
         Bootstrap bootstrap = driver.outbound(
-                new Connection(link), isReplication ? Directives.TLS.replication : Directives.TLS.cluster);
-        if (!sourceIp.isEmpty()) {
-            bootstrap.localAddress(new InetSocketAddress(sourceIp, 0));
-        }
+                new Connection(link), isReplication ? Directives.TLS.replication : Directives.TLS.cluster, sourceIp);
         Channel channel = bootstrap
                 .connect(server)
                 .addListener(done -> {

@@ -6,7 +6,9 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.data.command.Arguments;
+import org.clusterarium.embeddednode.data.command.ClientListing;
 
 /** Clients coming, asking, waiting and going (networking.c: acceptCommonHandler, processInputBuffer, clientsCron). */
 final class ClientInputs {
@@ -31,7 +33,21 @@ final class ClientInputs {
         this.runner = runner;
     }
 
-    void opened(Input.ClientOpened opened) {
+    /** Handles the beginning or the end of a connection; false for another input. */
+    boolean handles(Input input) {
+        if (input instanceof Input.ClientOpened opened) {
+            opened(opened);
+        } else if (input instanceof Input.ClientClosed closed) {
+            closed(closed.client());
+        } else if (input instanceof Input.ClientProtocolError broken) {
+            broken(broken);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void opened(Input.ClientOpened opened) {
         Client client = new Client(opened.client(), opened.remoteAddress(), opened.localAddress());
         client.connectedMillis = server.nowMillis();
         client.lastCommandMillis = server.nowMillis();
@@ -42,14 +58,14 @@ final class ClientInputs {
         } else if (open && server.config().get(Directives.PROTECTED_MODE) && !isLoopback(opened.remoteAddress())) {
             turnAway(client, PROTECTED);
         } else {
-            server.stats().connected();
+            server.stats().add(Count.TOTAL_CONNECTIONS_RECEIVED, 1);
             server.clients().add(client);
             server.access().begin(client);
         }
     }
 
     private void turnAway(Client client, String error) {
-        server.stats().rejectedConnection();
+        server.stats().add(Count.REJECTED_CONNECTIONS, 1);
         byte[] line = Arguments.bytes("-" + error + "\r\n");
         server.emit(new Effect.Reply(client.id(), line, 0, line.length));
         server.emit(new Effect.CloseClient(client.id()));
@@ -59,14 +75,14 @@ final class ClientInputs {
         return address.startsWith("127.") || address.startsWith("[::1]") || address.startsWith("::1");
     }
 
-    void closed(long id) {
+    private void closed(long id) {
         Client client = server.clients().byId(id);
         if (client != null) {
             server.clients().removed(client);
         }
     }
 
-    void broken(Input.ClientProtocolError broken) {
+    private void broken(Input.ClientProtocolError broken) {
         Client client = server.clients().byId(broken.client());
         if (client == null) {
             return;
@@ -84,7 +100,7 @@ final class ClientInputs {
             return;
         }
         List<byte[][]> commands = input.commands();
-        server.stats().read();
+        server.stats().add(Count.TOTAL_READS_PROCESSED, 1);
         client.lastCommandMillis = server.nowMillis();
         int done = client.blocked || !client.waiting.isEmpty() ? 0 : run(client, commands);
         for (; done < commands.size() && !client.closing; done++) {
@@ -99,21 +115,13 @@ final class ClientInputs {
         int done = 0;
         while (done < commands.size() && !client.blocked && !client.closing) {
             byte[][] args = commands.get(done);
-            countInput(args);
+            server.stats().input.add(ClientListing.bytes(args));
             if (!runner.dispatch(client, args)) {
                 break;
             }
             done++;
         }
         return done;
-    }
-
-    private void countInput(byte[][] args) {
-        long bytes = 0;
-        for (byte[] argument : args) {
-            bytes += argument.length;
-        }
-        server.stats().input(bytes);
     }
 
     /** After commands ran: sends the replies, closes who asked for it, and stops reading from who has to wait. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.Client;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.core.SlotUsage;
 import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.data.command.Arguments;
@@ -24,23 +25,26 @@ final class Dispatcher implements CommandRunner {
     private static final byte[] HDEL = Arguments.bytes("HDEL");
 
     private final Kernel kernel;
-    private final CommandTable table;
+    final CommandTable table;
     private final Gate gate;
     private final Transactions transactions;
-    private final Execution execution = new Execution(false);
-    private final Execution queued = new Execution(true);
+    private final Execution execution;
+    private final Execution queued;
 
     /** For the commands of other clients in the middle of a slow script. */
-    private final Execution inBetween = new Execution(false);
+    private final Execution inBetween;
     /** When the command before was done: the next one begins then, so that each costs one look at the clock. */
     private long doneNanos;
 
     Dispatcher(Kernel kernel, CommandTable table, Transactions transactions) {
         this.kernel = kernel;
         this.table = table;
+        this.execution = new Execution(kernel, false);
+        this.queued = new Execution(kernel, true);
+        this.inBetween = new Execution(kernel, false);
         this.transactions = transactions;
         this.gate = new Gate(kernel, this::find);
-        transactions.wire(this::runQueued);
+
         kernel.blocked.wire(this::runAgain, this::elsewhere);
         kernel.keyspace().onExpired((db, key) -> {
             kernel.propagation.add(db, new byte[][] {DEL, key});
@@ -151,13 +155,14 @@ final class Dispatcher implements CommandRunner {
 
     /** Runs a command of the master link or of a file, which may come from a newer server. */
     void execute(Client client, byte[][] args) {
-        long errors = kernel.stats().errors();
+        long errors = kernel.stats().get(Count.TOTAL_ERROR_REPLIES);
         try {
             NewerWrites.older(args, kernel.keyspace()).forEach(command -> executeUnchecked(client, command));
         } catch (CommandError malformed) {
             reject(client, malformed.text());
         }
-        kernel.stats().unexpectedErrors(kernel.stats().errors() - errors);
+        long failed = kernel.stats().get(Count.TOTAL_ERROR_REPLIES) - errors;
+        kernel.stats().add(Count.UNEXPECTED_ERROR_REPLIES, Math.max(0, failed));
     }
 
     /** Checks only that the command exists and has the right number of arguments. */
@@ -200,7 +205,7 @@ final class Dispatcher implements CommandRunner {
     }
 
     /** Runs a command of a transaction, which was checked when it was queued. */
-    private void runQueued(Client client, byte[][] args) {
+    void runQueued(Client client, byte[][] args) {
         Command command = find(args);
         String refusal = command == null ? null : kernel.access().refusal(client, command, args, true);
         if (refusal != null) {
@@ -215,8 +220,8 @@ final class Dispatcher implements CommandRunner {
         ReplyWriter reply = client.reply();
         int mark = reply.length();
         kernel.keyspace().mode(gate.expiryMode(client));
-        call.begin(client, args);
-        kernel.stats().command();
+
+        kernel.stats().commands.add(1);
         int db = client.db;
         // monitors see a script before its commands, and EXEC after them
         if (!kernel.monitors.isEmpty() && command.runsScript) {
@@ -226,12 +231,7 @@ final class Dispatcher implements CommandRunner {
             kernel.keyspace().beforeChange(db, command.keys(args));
         }
         long began = doneNanos;
-        try {
-            command.spec().handler().execute(call);
-        } catch (CommandError error) {
-            reply.truncate(mark);
-            reply.error(error.text());
-        }
+        call.run(client, command, args);
         doneNanos = kernel.host().nanoTime();
         long nanos = doneNanos - began + call.sleptNanos;
         String error = reply.errorCodeAt(mark);
@@ -324,14 +324,8 @@ final class Dispatcher implements CommandRunner {
     }
 
     private void unknown(Client client, byte[][] args) {
-        if (table.find(args[0]) != null) {
-            reject(
-                    client,
-                    CommandError.unknownSubcommand(Arguments.text(args[0]), args[1])
-                            .text());
-            return;
-        }
-        byte[] error = UnknownCommand.answer(kernel, client, args);
+
+        byte[] error = UnknownCommand.answer(kernel, table, client, args);
         if (error != null) {
             reject(client, error);
         }

@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.CommandCall;
+import org.clusterarium.embeddednode.data.command.Command;
+import org.clusterarium.embeddednode.data.command.CommandError;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.jspecify.annotations.Nullable;
 
 /** The call that runs now; one object for all calls, since one runs at a time. */
 final class Execution implements CommandCall {
+    private final ServerFrame server;
     private final boolean queued;
     private @Nullable Client client;
     private byte[][] args = {};
@@ -27,11 +31,13 @@ final class Execution implements CommandCall {
     boolean toReplicas = true;
 
     /** @param queued whether for commands of transactions and scripts */
-    Execution(boolean queued) {
+    Execution(ServerFrame server, boolean queued) {
+        this.server = server;
         this.queued = queued;
     }
 
-    void begin(Client caller, byte[][] arguments) {
+    /** Runs a command. If it throws an error, the error replaces what it has answered. */
+    void run(Client caller, Command command, byte[][] arguments) {
         client = caller;
         args = arguments;
         changes = 0;
@@ -43,6 +49,13 @@ final class Execution implements CommandCall {
         sleptNanos = 0;
         if (!instead.isEmpty()) {
             instead.clear();
+        }
+        int mark = caller.reply().length();
+        try {
+            command.spec().handler().execute(this);
+        } catch (CommandError error) {
+            caller.reply().truncate(mark);
+            caller.reply().error(error.text());
         }
     }
 
@@ -57,6 +70,11 @@ final class Execution implements CommandCall {
     @Override
     public byte[][] args() {
         return args;
+    }
+
+    @Override
+    public Databases keyspace() {
+        return server.keyspace();
     }
 
     @Override
@@ -116,7 +134,7 @@ final class Execution implements CommandCall {
 
     /** Whether the dataset changed or the call asked for propagation of other commands. */
     boolean propagates() {
-        return !silent && (changes > 0 || !instead.isEmpty());
+        return !silent && hasChanges();
     }
 
     /** Commands to propagate in place of the call, empty for the call itself. */

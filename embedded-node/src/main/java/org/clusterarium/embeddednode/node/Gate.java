@@ -13,6 +13,7 @@ import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.CommandError;
+import org.clusterarium.embeddednode.data.command.CommandList;
 import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
 import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class Gate {
     private final Kernel kernel;
     private static final Set<String> REDIRECTIONS = Set.of("MOVED", "ASK", "CLUSTERDOWN", "CROSSSLOT", "TRYAGAIN");
     private static final CommandSpec WRITING_EXEC =
-            CommandSpec.named("exec", 1).flags(CommandFlag.WRITE).runs(call -> {});
+            CommandList.command("exec", call -> {}).withFlags(Set.of(CommandFlag.WRITE));
 
     private final NodeConfig config;
     private final Function<byte[][], @Nullable Command> lookup;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** The node's parts, wired: what {@link NodeEnvironment} shows of them, and the effects of the current step. */
 final class Kernel extends ServerFrame implements NodeEnvironment {
     private final Databases databases;
-    private Runnable moreStats = () -> {};
     private @Nullable ReplicationService replication;
     private @Nullable PersistenceService persistence;
     private @Nullable ClusterService cluster;
@@ -136,18 +135,13 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         return databases;
     }
 
-    /** What else CONFIG RESETSTAT sets to zero. */
-    void onResetStats(Runnable more) {
-        moreStats = more;
-    }
-
     void resetStats() {
         stats().reset();
         databases.resetStats();
         if (usage != null) {
             usage.reset();
         }
-        moreStats.run();
+        dispatcher().table.resetCounters();
     }
 
     @Override

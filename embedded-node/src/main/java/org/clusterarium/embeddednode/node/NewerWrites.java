@@ -2,7 +2,6 @@ package org.clusterarium.embeddednode.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.keyspace.Keyspace;
 import org.clusterarium.model.topology.HashSlot;
@@ -35,7 +34,7 @@ final class NewerWrites {
     }
 
     private static String word(byte[] argument) {
-        return Arguments.text(argument).toLowerCase(Locale.ROOT);
+        return Arguments.lowerCase(argument);
     }
 
     private static byte[][] withoutCondition(byte[][] args) {

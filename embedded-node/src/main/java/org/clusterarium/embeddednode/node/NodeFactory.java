@@ -9,7 +9,6 @@ import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
-import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.data.acl.AclCommands;
@@ -25,10 +24,6 @@ import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
 import org.clusterarium.embeddednode.data.command.MigrateCommand;
 import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
 import org.clusterarium.embeddednode.data.command.PubSubCommands;
-import org.clusterarium.embeddednode.data.persistence.PersistenceCore;
-import org.clusterarium.embeddednode.protocol.cluster.ClusterCore;
-import org.clusterarium.embeddednode.protocol.replication.ReplicationCore;
-import org.jspecify.annotations.Nullable;
 
 /** Builds nodes: the one place that knows all parts. */
 public final class NodeFactory {
@@ -40,7 +35,7 @@ public final class NodeFactory {
      * @throws org.clusterarium.embeddednode.data.acl.AclException if the configured users cannot be made
      */
     public static NodeCore create(NodeBoot boot) {
-        return create(boot, new StandardParts());
+        return create(boot, NodeParts.STANDARD);
     }
 
     /** Builds a node from the given parts. */
@@ -60,7 +55,7 @@ public final class NodeFactory {
         kernel.onClientClosed(kernel.pubsub()::forget);
         kernel.onClientClosed(kernel.monitors::forget);
         rows.addAll(transactions.specs());
-        MigrateCommand migrate = new MigrateCommand(kernel, kernel.keyspace(), transactions::resume);
+        MigrateCommand migrate = new MigrateCommand(kernel, transactions::resume);
         rows.addAll(nodeRows(kernel, introspection, migrate, client -> {
             transactions.forget(client);
             kernel.pubsub().forget(client);
@@ -77,7 +72,7 @@ public final class NodeFactory {
         CommandTable table = new CommandTable(rows);
         kernel.access().start(table, boot.config());
         introspection.table(table);
-        kernel.onResetStats(table::resetCounters);
+
         return new RedisNodeCore(kernel, table, transactions, migrate, aclFiles);
     }
 
@@ -87,8 +82,7 @@ public final class NodeFactory {
         rows.addAll(new ConnectionCommands(kernel, reset).specs());
         rows.addAll(new ClientCommands(kernel, kernel.tracking).specs());
         rows.addAll(new ConfigCommands(kernel, kernel.config(), kernel::resetStats).specs());
-        rows.addAll(new InfoCommand(
-                        kernel, kernel.keyspace(), kernel.stats(), kernel.pubsub(), kernel.host(), introspection)
+        rows.addAll(new InfoCommand(kernel, kernel.keyspace(), kernel.pubsub(), kernel.host(), introspection)
                 .with("clients", kernel.blocked::info)
                 .with("stats", migrate::info)
                 .with("memory", kernel.scripts::info)
@@ -102,23 +96,5 @@ public final class NodeFactory {
         rows.addAll(kernel.latency.specs(introspection::table));
         rows.addAll(kernel.scripts.specs());
         return rows;
-    }
-
-    /** The parts of a real node. */
-    public static class StandardParts implements NodeParts {
-        @Override
-        public PersistenceService persistence(NodeEnvironment node) {
-            return new PersistenceCore(node);
-        }
-
-        @Override
-        public ReplicationService replication(NodeEnvironment node) {
-            return new ReplicationCore(node);
-        }
-
-        @Override
-        public ClusterService cluster(NodeEnvironment node, @Nullable String nodesConf) {
-            return new ClusterCore(node, nodesConf);
-        }
     }
 }

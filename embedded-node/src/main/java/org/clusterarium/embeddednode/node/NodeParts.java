@@ -4,14 +4,26 @@ import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
+import org.clusterarium.embeddednode.data.persistence.PersistenceCore;
+import org.clusterarium.embeddednode.protocol.cluster.ClusterCore;
+import org.clusterarium.embeddednode.protocol.replication.ReplicationCore;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the parts of a node that live in packages of their own. Each is made once, in this order; they may ask for each other later, not while made. */
 public interface NodeParts {
-    PersistenceService persistence(NodeEnvironment node);
+    /** The parts of a real node. */
+    NodeParts STANDARD = new NodeParts() {};
 
-    ReplicationService replication(NodeEnvironment node);
+    default PersistenceService persistence(NodeEnvironment node) {
+        return new PersistenceCore(node);
+    }
+
+    default ReplicationService replication(NodeEnvironment node) {
+        return new ReplicationCore(node);
+    }
 
     /** Called for {@code cluster-enabled yes} only. */
-    ClusterService cluster(NodeEnvironment node, @Nullable String nodesConf);
+    default ClusterService cluster(NodeEnvironment node, @Nullable String nodesConf) {
+        return new ClusterCore(node, nodesConf);
+    }
 }

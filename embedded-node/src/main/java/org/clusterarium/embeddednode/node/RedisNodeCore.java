@@ -5,6 +5,7 @@ import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.NodeCore;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.data.acl.AclFileCommands;
@@ -45,7 +46,9 @@ public final class RedisNodeCore implements NodeCore {
             clientInputs.commands(commands);
         } else {
             kernel.keyspace().mode(dispatcher.idleExpiryMode());
-            route(input);
+            if (!clientInputs.handles(input)) {
+                route(input);
+            }
             dropForeignChannels();
         }
         if (!kernel.scripts.isRunning()) {
@@ -77,12 +80,7 @@ public final class RedisNodeCore implements NodeCore {
     private void route(Input input) {
         if (input instanceof Input.Tick) {
             tick(input);
-        } else if (input instanceof Input.ClientOpened opened) {
-            clientInputs.opened(opened);
-        } else if (input instanceof Input.ClientClosed closed) {
-            clientInputs.closed(closed.client());
-        } else if (input instanceof Input.ClientProtocolError broken) {
-            clientInputs.broken(broken);
+
         } else if (isOfBus(input)) {
             clusterHandles(input);
         } else if (isOfMasterLink(input)) {
@@ -139,7 +137,8 @@ public final class RedisNodeCore implements NodeCore {
         clientInputs.closeIdle();
         long began = kernel.host().nanoTime();
         boolean reachedLimit = kernel.keyspace().cycle();
-        kernel.stats().expireCycle(kernel.host().nanoTime() - began, reachedLimit);
+        kernel.stats().add(Count.EXPIRE_CYCLE_NANOS, kernel.host().nanoTime() - began);
+        kernel.stats().add(Count.EXPIRED_TIME_CAP_REACHED_COUNT, reachedLimit ? 1 : 0);
         kernel.memory.evict();
         kernel.blocked.tick();
         clusterHandles(tick);

@@ -32,7 +32,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
     /** Sends the commands of the script, with the rights of the caller. */
     private final Client client;
 
-    private final Execution execution = new Execution(true);
+    private final Execution execution = new Execution(kernel, true);
     private boolean written;
     private boolean busy;
     private boolean killed;

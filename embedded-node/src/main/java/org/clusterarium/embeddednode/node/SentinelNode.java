@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,7 +28,7 @@ import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.clusterarium.embeddednode.data.command.ConnectionCommands;
 import org.clusterarium.embeddednode.data.command.InfoSections;
 import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
-import org.clusterarium.embeddednode.data.command.SubscriptionCommands;
+import org.clusterarium.embeddednode.data.command.PubSubCommands;
 import org.clusterarium.embeddednode.protocol.sentinel.SentinelCore;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +104,7 @@ public final class SentinelNode implements NodeCore {
         shared.addAll(new ConnectionCommands(frame, client -> {}).specs());
         shared.addAll(new ClientCommands(frame, frame.tracking).specs());
         shared.addAll(new AclCommands(frame, frame.access(), aclFiles).specs());
-        shared.addAll(new SubscriptionCommands(frame.pubsub()).specs());
+        shared.addAll(PubSubCommands.subscriptions(frame.pubsub()));
         shared.addAll(introspection.specs());
         List<CommandSpec> rows = new ArrayList<>(sentinel.commands());
         shared.stream()
@@ -144,13 +143,12 @@ public final class SentinelNode implements NodeCore {
         List<String> masters = sentinel.masterNames();
         call.reply().array(2);
         call.reply().bulk("sentinel");
-        call.reply().array(masters.size());
-        masters.forEach(call.reply()::bulk);
+        call.reply().array(masters, call.reply()::bulk);
     }
 
     private void shutdown(CommandCall call) {
         for (int at = 1; at < call.args().length; at++) {
-            String option = Arguments.text(call.args()[at]).toLowerCase(Locale.ROOT);
+            String option = Arguments.lowerCase(call.args()[at]);
             if (option.equals("abort") && call.args().length == 2) {
                 throw new CommandError("ERR No shutdown in progress.");
             }
@@ -177,7 +175,7 @@ public final class SentinelNode implements NodeCore {
         sentinel.begin();
         if (input instanceof Input.ClientCommands commands) {
             clientInputs.commands(commands);
-        } else {
+        } else if (!clientInputs.handles(input)) {
             route(input);
         }
         sentinel.finish();
@@ -187,13 +185,7 @@ public final class SentinelNode implements NodeCore {
     }
 
     private void route(Input input) {
-        if (input instanceof Input.ClientOpened opened) {
-            clientInputs.opened(opened);
-        } else if (input instanceof Input.ClientClosed closed) {
-            clientInputs.closed(closed.client());
-        } else if (input instanceof Input.ClientProtocolError broken) {
-            clientInputs.broken(broken);
-        } else if (input instanceof Input.ShutdownRequested) {
+        if (input instanceof Input.ShutdownRequested) {
             exit();
         } else if (input instanceof Input.AclFileRead || input instanceof Input.AclFileSaved) {
             aclFiles.handle(input);
@@ -211,13 +203,14 @@ public final class SentinelNode implements NodeCore {
     static final class KeylessDispatcher implements CommandRunner {
         private final ServerFrame server;
         private final CommandTable table;
-        private final Execution execution = new Execution(false);
+        private final Execution execution;
         private final Runnable beforeReply;
 
         /** @param beforeReply what is to happen after a command ran and before its client hears of it */
         KeylessDispatcher(ServerFrame server, CommandTable table, Runnable beforeReply) {
             this.server = server;
             this.table = table;
+            this.execution = new Execution(server, false);
             this.beforeReply = beforeReply;
         }
 
@@ -260,25 +253,17 @@ public final class SentinelNode implements NodeCore {
             int mark = reply.length();
             client.lastCommand = command.spec().name();
             client.running = args;
-            execution.begin(client, args);
-            server.stats().command();
+
+            server.stats().commands.add(1);
             long began = server.host().nanoTime();
-            try {
-                command.spec().handler().execute(execution);
-            } catch (CommandError error) {
-                reply.truncate(mark);
-                reply.error(error.text());
-            }
+            execution.run(client, command, args);
             command.countCall(reply.errorCodeAt(mark) != null, server.host().nanoTime() - began);
             client.running = new byte[0][];
             beforeReply.run();
         }
 
         private void unknown(Client client, byte[][] args) {
-            byte[] error = table.find(args[0]) == null
-                    ? UnknownCommand.answer(server, client, args)
-                    : Arguments.bytes(CommandError.unknownSubcommand(Arguments.text(args[0]), args[1])
-                            .text());
+            byte[] error = UnknownCommand.answer(server, table, client, args);
             if (error != null) {
                 client.reply().error(error);
             }

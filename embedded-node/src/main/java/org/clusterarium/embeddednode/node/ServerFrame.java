@@ -10,10 +10,12 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.core.NodeStats;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.data.acl.AccessControl;
 import org.clusterarium.embeddednode.data.command.PubSub;
 import org.clusterarium.embeddednode.data.command.Tracking;
+import org.clusterarium.embeddednode.data.keyspace.Databases;
 
 /** What every kind of server is made of, with keys or without: clients, users, channels, counters, and the effects of the current step. */
 abstract class ServerFrame implements ServerEnvironment {
@@ -64,6 +66,10 @@ abstract class ServerFrame implements ServerEnvironment {
         return taken;
     }
 
+    Databases keyspace() {
+        throw new IllegalStateException("this server has no keys");
+    }
+
     HostFacts host() {
         return host;
     }
@@ -105,7 +111,8 @@ abstract class ServerFrame implements ServerEnvironment {
     @Override
     public void emit(Effect effect) {
         if (effect instanceof Effect.Reply reply) {
-            stats.output(reply.length());
+            stats.output.add(reply.length());
+            stats.add(Count.TOTAL_WRITES_PROCESSED, 1);
         }
         effects.add(effect);
     }

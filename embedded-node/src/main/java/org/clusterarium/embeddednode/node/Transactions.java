@@ -24,20 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** MULTI, EXEC, DISCARD, WATCH and UNWATCH (multi.c). */
 final class Transactions {
 
-    /** Runs one queued command of a client, writing its reply. */
-    @FunctionalInterface
-    interface Runner {
-        void run(Client client, byte[][] args);
-    }
-
     private final Kernel kernel;
     private final WatchedKeys watched;
     /** The transaction that a MIGRATE or CONFIG REWRITE has stopped; one at most, since no other client runs a command meanwhile. */
     private @Nullable Rest waiting;
-
-    private Runner runner = (client, args) -> {
-        throw new IllegalStateException("used before the node was wired");
-    };
 
     Transactions(Kernel kernel) {
         this.kernel = kernel;
@@ -47,10 +37,6 @@ final class Transactions {
             kernel.blocked.cleared(db);
             kernel.tracking.cleared();
         });
-    }
-
-    void wire(Runner running) {
-        runner = running;
     }
 
     WatchedKeys watched() {
@@ -132,7 +118,7 @@ final class Transactions {
         kernel.propagation.begin();
         try {
             while (next < commands.size() && !client.blocked) {
-                runner.run(client, commands.get(next++));
+                kernel.dispatcher().runQueued(client, commands.get(next++));
             }
         } finally {
             kernel.propagation.end();

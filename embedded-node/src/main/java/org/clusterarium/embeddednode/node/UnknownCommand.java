@@ -5,6 +5,8 @@ import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.data.command.Arguments;
+import org.clusterarium.embeddednode.data.command.CommandError;
+import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.jspecify.annotations.Nullable;
 
 /** What a call of a command that does not exist is answered (processCommand, server.c). */
@@ -14,7 +16,11 @@ final class UnknownCommand {
     private UnknownCommand() {}
 
     /** The error line without dash; null for the beginning of an HTTP request, whose sender is closed. */
-    static byte @Nullable [] answer(ServerEnvironment server, Client client, byte[][] args) {
+    static byte @Nullable [] answer(ServerEnvironment server, CommandTable table, Client client, byte[][] args) {
+        if (table.find(args[0]) != null) {
+            return Arguments.bytes(CommandError.unknownSubcommand(Arguments.text(args[0]), args[1])
+                    .text());
+        }
         if (Arguments.is(args[0], "post") || Arguments.is(args[0], "host:")) {
             server.log(
                     LogLevel.WARNING,

@@ -29,7 +29,7 @@ public final class Decimal {
     }
 
     /** Length of the text of a number, its sign included. */
-    private static int digits(long number) {
+    public static int digits(long number) {
         int length = number < 0 ? 2 : 1;
         long left = number < 0 ? number : -number;
         while (left <= -10) {

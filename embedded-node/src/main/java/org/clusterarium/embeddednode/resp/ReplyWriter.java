@@ -2,6 +2,8 @@ package org.clusterarium.embeddednode.resp;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes replies in RESP2 or RESP3 into a growing buffer (RESP specification; addReply* of networking.c). */
@@ -78,6 +80,15 @@ public final class ReplyWriter {
         raw(OK);
     }
 
+    /** OK for null, else the problem as an error with the code ERR. */
+    public void okOrError(@Nullable String problem) {
+        if (problem == null) {
+            ok();
+        } else {
+            error("ERR " + problem);
+        }
+    }
+
     /** {@code +text}. The text must not contain line ends. */
     public void simple(String text) {
         line('+', text);
@@ -121,6 +132,15 @@ public final class ReplyWriter {
         bulk(value.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The bytes, or the null bulk string for null. */
+    public void bulkOrNull(byte @Nullable [] value) {
+        if (value == null) {
+            nullBulk();
+        } else {
+            bulk(value);
+        }
+    }
+
     /** A name and its value, in a map. */
     public void field(String name, String value) {
         bulk(name);
@@ -151,6 +171,12 @@ public final class ReplyWriter {
 
     public void array(int size) {
         number('*', size);
+    }
+
+    /** An array with one element for each item. */
+    public <T> void array(Collection<T> items, Consumer<T> write) {
+        array(items.size());
+        items.forEach(write);
     }
 
     /** Puts the head of an array before what was written since the mark (a former {@link #length()}): its size elements. */
@@ -195,6 +221,12 @@ public final class ReplyWriter {
     /** A set; in RESP2 an array. */
     public void set(int size) {
         number(protocol == 2 ? '*' : '~', size);
+    }
+
+    /** A set with one element for each item. */
+    public <T> void set(Collection<T> items, Consumer<T> write) {
+        set(items.size());
+        items.forEach(write);
     }
 
     /** A push frame; in RESP2 an array. */

@@ -14,7 +14,6 @@ import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
 import org.clusterarium.embeddednode.core.ScriptHost;
 import org.clusterarium.embeddednode.lua.LuaEngine;
-import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
 import org.clusterarium.embeddednode.resp.RequestDecoder;
 
 /** A node driven by hand: text goes in as a client would send it, text comes out. Time stands still until told. */
@@ -40,7 +39,7 @@ final class TestNode {
     NodeCore core() {
         if (core == null) {
             core = NodeFactory.create(
-                    new NodeBoot(config, 42, null, host, nowMicros), complete ? new StandardParts() : parts);
+                    new NodeBoot(config, 42, null, host, nowMicros), complete ? NodeParts.STANDARD : parts);
         }
         return core;
     }

@@ -71,13 +71,11 @@ public final class AclCommands {
             index.members(category).stream()
                     .forEach(number -> names.add(index.command(number).spec().name()));
         }
-        call.reply().array(names.size());
-        names.forEach(call.reply()::bulk);
+        call.reply().array(names, call.reply()::bulk);
     }
 
     private void list(CommandCall call, Function<AclUser, String> line) {
-        call.reply().array(access.users().size());
-        access.users().forEach(user -> call.reply().bulk(Latin.bytes(line.apply(user))));
+        call.reply().array(access.users(), user -> call.reply().bulk(Latin.bytes(line.apply(user))));
     }
 
     private void set(CommandCall call) {
@@ -136,11 +134,9 @@ public final class AclCommands {
         }
         reply.map(6);
         reply.bulk("flags");
-        reply.set(user.flags().size());
-        user.flags().forEach(reply::bulk);
+        reply.set(user.flags(), reply::bulk);
         reply.bulk("passwords");
-        reply.array(user.passwords().size());
-        user.passwords().forEach(reply::bulk);
+        reply.array(user.passwords(), reply::bulk);
         describe(reply, user.root());
         reply.bulk("selectors");
         List<Selector> more = user.selectors().subList(1, user.selectors().size());

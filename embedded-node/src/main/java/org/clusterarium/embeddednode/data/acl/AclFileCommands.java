@@ -74,11 +74,7 @@ public final class AclFileCommands {
         if (node.clients().byId(client.id()) != client) {
             return;
         }
-        if (problem == null) {
-            client.reply().ok();
-        } else {
-            client.reply().error("ERR " + problem);
-        }
+        client.reply().okOrError(problem);
         node.clients().unblock(client);
     }
 }

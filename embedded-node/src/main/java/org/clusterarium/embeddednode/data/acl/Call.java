@@ -6,8 +6,8 @@ import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.KeyAccess;
 
-/** A call to be judged: the command, its keys and channels. */
-record Call(Command command, byte[][] args, List<byte[]> keys, int firstChannel, int lastChannel) {
+/** A call to be judged: the command and its keys. Its channels are the arguments from 1 to {@code lastChannel}. */
+record Call(Command command, byte[][] args, List<byte[]> keys, int lastChannel) {
     private static final Set<String> SUBSCRIBING = Set.of("subscribe", "psubscribe", "ssubscribe");
     private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
 
@@ -15,7 +15,7 @@ record Call(Command command, byte[][] args, List<byte[]> keys, int firstChannel,
         String name = command.spec().name();
         List<byte[]> keys = command.namesKeys() ? command.keys(args) : List.of();
         int last = SUBSCRIBING.contains(name) ? args.length - 1 : PUBLISHING.contains(name) ? 1 : 0;
-        return new Call(command, args, keys, 1, last);
+        return new Call(command, args, keys, last);
     }
 
     /** What the call does to a key, flags of {@link KeyAccess}. */

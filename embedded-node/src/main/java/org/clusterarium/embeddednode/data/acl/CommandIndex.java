@@ -1,6 +1,5 @@
 package org.clusterarium.embeddednode.data.acl;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -15,26 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** Numbers the commands and sub-commands of the table: a container before its sub-commands, else by name. */
 final class CommandIndex {
     private final CommandTable table;
-    private final List<Command> commands = new ArrayList<>();
+    private final List<Command> commands;
     private final Map<Command, Integer> numbers = new IdentityHashMap<>();
     /** Found when first asked for, because most nodes have no rules that name one. */
     private final Map<String, BitSet> categories = new TreeMap<>();
 
     CommandIndex(CommandTable table) {
         this.table = table;
-        add(table);
-    }
-
-    private void add(CommandTable rows) {
-        for (Command command : rows.known()) {
-            int number = commands.size();
-            commands.add(command);
-            numbers.put(command, number);
-            CommandTable children = command.children();
-            if (children != null) {
-                add(children);
-            }
-        }
+        this.commands = table.withSubcommands();
+        commands.forEach(command -> numbers.put(command, numbers.size()));
     }
 
     /** The commands of a category whose name, in lower case, is one of {@link AclCategories#ALL}. */
@@ -82,7 +70,7 @@ final class CommandIndex {
     /** The number behind the last sub-command of a command; the next number for one that has none. */
     int endOf(int number) {
         CommandTable children = commands.get(number).children();
-        return number + 1 + (children == null ? 0 : children.known().size());
+        return number + 1 + (children == null ? 0 : children.size());
     }
 
     /** A command by its full name, in any case. */

@@ -91,7 +91,7 @@ final class Selector {
             }
         }
         if (!allChannels) {
-            for (int at = call.firstChannel(); at <= call.lastChannel(); at++) {
+            for (int at = 1; at <= call.lastChannel(); at++) {
                 byte[] channel = call.args()[at];
                 if (!allowsChannel(channels, channel, call.hasPatterns())) {
                     return new Denial(Denial.Reason.CHANNEL, at, channel);

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.clusterarium.embeddednode.resp.InlineSplitter;
 import org.jspecify.annotations.Nullable;
@@ -89,11 +90,7 @@ final class UserRules {
     /** Hexadecimal SHA-256. */
     static String hash(byte[] password) {
         try {
-            StringBuilder hex = new StringBuilder();
-            for (byte part : MessageDigest.getInstance("SHA-256").digest(password)) {
-                hex.append(Character.forDigit((part >> 4) & 15, 16)).append(Character.forDigit(part & 15, 16));
-            }
-            return hex.toString();
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

@@ -38,7 +38,7 @@ public final class AclCategories {
     /** Names with {@code @}, sorted. */
     public static Set<String> of(CommandSpec spec) {
         Set<String> categories = ofFlags(spec);
-        String group = spec.group().replace("-", "");
+        String group = spec.doc().group().replace("-", "");
         if (group.equals("generic")) {
             categories.add("@keyspace");
         } else if (group.equals("transactions")) {

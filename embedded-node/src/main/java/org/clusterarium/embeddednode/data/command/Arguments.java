@@ -1,7 +1,11 @@
 package org.clusterarium.embeddednode.data.command;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import org.clusterarium.embeddednode.resp.Decimal;
+import org.clusterarium.embeddednode.resp.DoubleText;
 
 /** Reads arguments of commands as redis-server does (getLongFromObject and strcasecmp as used in its commands). */
 public final class Arguments {
@@ -32,6 +36,47 @@ public final class Arguments {
         return Decimal.toLong(argument);
     }
 
+    /** As {@link #integer(byte[])}, with another error line. */
+    public static long integer(byte[] argument, String error) {
+        return atLeast(argument, Long.MIN_VALUE, error);
+    }
+
+    /** A 64-bit integer that is not below {@code least}; anything else is an error reply with that line. */
+    public static long atLeast(byte[] argument, long least, String error) {
+        CommandError.refuseIf(!Decimal.isLong(argument) || Decimal.toLong(argument) < least, error);
+        return Decimal.toLong(argument);
+    }
+
+    /** How many elements to pop: 0 or more. */
+    static long count(byte[] argument) {
+        return atLeast(argument, 0, "ERR value is out of range, must be positive");
+    }
+
+    /** A 64-bit integer, or the fallback if the argument is none. */
+    public static long integerOr(byte[] argument, long fallback) {
+        return Decimal.isLong(argument) ? Decimal.toLong(argument) : fallback;
+    }
+
+    /** A double; anything else, also NaN, is an error reply with that line. */
+    static double floating(byte[] argument, String error) {
+        double number = DoubleText.exact(argument);
+        CommandError.refuseIf(Double.isNaN(number), error);
+        return number;
+    }
+
+    /** True for the first of two lower-case words and false for the second; anything else is a syntax error. */
+    static boolean either(byte[] argument, String first, String second) {
+        if (!is(argument, first) && !is(argument, second)) {
+            throw CommandError.syntax();
+        }
+        return is(argument, first);
+    }
+
+    /** A view of the arguments from that position on. */
+    public static List<byte[]> from(byte[][] args, int position) {
+        return Arrays.asList(args).subList(position, args.length);
+    }
+
     /** An integer in a range; the error is that of a bad integer. */
     public static int integer(byte[] argument, int least, int most) {
         long value = integer(argument);
@@ -53,6 +98,11 @@ public final class Arguments {
     /** The bytes as UTF-8 text. */
     public static String text(byte[] argument) {
         return new String(argument, StandardCharsets.UTF_8);
+    }
+
+    /** The bytes as UTF-8 text in lower case. */
+    public static String lowerCase(byte[] argument) {
+        return new String(argument, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
     }
 
     /** The first bytes for an error message, one character a byte. */

@@ -4,48 +4,32 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.BitmapValue;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.GrowingStringValue;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
 
 /** Strings as arrays of bits (bitops.c). */
-public final class BitCommands {
+final class BitCommands {
     private static final StringValue EMPTY = new StringValue(new byte[0]);
 
-    private final Databases keyspace;
+    private BitCommands() {}
 
-    public BitCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
-                command("setbit", this::setbit),
-                command("getbit", this::getbit),
-                command("bitcount", this::bitcount),
-                command("bitpos", this::bitpos),
-                command("bitop", this::bitop));
-    }
-
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
+                command("setbit", BitCommands::setbit),
+                command("getbit", BitCommands::getbit),
+                command("bitcount", BitCommands::bitcount),
+                command("bitpos", BitCommands::bitpos),
+                command("bitop", BitCommands::bitop));
     }
 
     /** A position among bits, from 0 up to what the longest string has. */
     static long offset(byte[] argument) {
-        long offset = -1;
-        try {
-            offset = Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw badOffset();
-        }
-        return checkedOffset(offset);
+        return checkedOffset(Arguments.integerOr(argument, -1));
     }
 
     static long checkedOffset(long offset) {
@@ -65,20 +49,20 @@ public final class BitCommands {
         return at < value.length() ? (value.array()[(int) at] >> (7 - (offset & 7))) & 1 : 0;
     }
 
-    private void setbit(CommandCall call) {
+    private static void setbit(CommandCall call) {
         byte[][] args = call.args();
         long offset = offset(args[2]);
         String bit = Arguments.text(args[3]);
         if (!bit.equals("0") && !bit.equals("1")) {
             throw new CommandError("ERR bit is not an integer or out of range");
         }
-        Entry entry = db(call).find(args[1]);
+        Entry entry = call.db().find(args[1]);
         StringValue old = entry == null ? EMPTY : Strings.of(entry);
         int at = (int) (offset >> 3);
         int before = bit(old, offset);
         boolean flips = (before == 1) != bit.equals("1");
         BitmapValue bitmap = BitmapValue.of(old, at + 1);
-        db(call).put(args[1], bitmap);
+        call.db().put(args[1], bitmap);
         if (flips) {
             bitmap.writable()[at] ^= (byte) (1 << (7 - (offset & 7)));
         }
@@ -88,9 +72,9 @@ public final class BitCommands {
         call.reply().integer(before);
     }
 
-    private void getbit(CommandCall call) {
+    private static void getbit(CommandCall call) {
         long offset = offset(call.args()[2]);
-        Entry entry = db(call).read(call.args()[1]);
+        Entry entry = call.db().read(call.args()[1]);
         call.reply().integer(entry == null ? 0 : bit(Strings.of(entry), offset));
     }
 
@@ -106,11 +90,7 @@ public final class BitCommands {
     }
 
     private static boolean isByBit(byte[][] args, int at) {
-        boolean bits = at < args.length && Arguments.is(args[at], "bit");
-        if (at < args.length && !bits && !Arguments.is(args[at], "byte")) {
-            throw CommandError.syntax();
-        }
-        return bits;
+        return at < args.length && Arguments.either(args[at], "bit", "byte");
     }
 
     private static Range range(long from, long to, int length, boolean byBit, boolean endGiven) {
@@ -123,9 +103,9 @@ public final class BitCommands {
         return new Range(first * 8, last * 8 + 7, endGiven);
     }
 
-    private void bitcount(CommandCall call) {
+    private static void bitcount(CommandCall call) {
         byte[][] args = call.args();
-        Entry entry = db(call).read(args[1]);
+        Entry entry = call.db().read(args[1]);
         if (entry == null) {
             call.reply().integer(0);
             return;
@@ -164,13 +144,13 @@ public final class BitCommands {
         return count;
     }
 
-    private void bitpos(CommandCall call) {
+    private static void bitpos(CommandCall call) {
         byte[][] args = call.args();
         long wanted = Arguments.integer(args[2]);
         if (wanted != 0 && wanted != 1) {
             throw new CommandError("ERR The bit argument must be 1 or 0.");
         }
-        Entry entry = db(call).read(args[1]);
+        Entry entry = call.db().read(args[1]);
         if (entry == null) {
             call.reply().integer(wanted == 1 ? -1 : 0);
             return;
@@ -202,16 +182,16 @@ public final class BitCommands {
         return wanted == 0 && !range.endGiven() ? value.length() * 8L : -1;
     }
 
-    private void bitop(CommandCall call) {
+    private static void bitop(CommandCall call) {
         byte[][] args = call.args();
-        String operation = Arguments.text(args[1]).toLowerCase(Locale.ROOT);
+        String operation = Arguments.lowerCase(args[1]);
         if (!List.of("and", "or", "xor", "not").contains(operation)) {
             throw CommandError.syntax();
         }
         if (operation.equals("not") && args.length != 4) {
             throw new CommandError("ERR BITOP NOT must be called with a single source key.");
         }
-        Database db = db(call);
+        Database db = call.db();
         List<StringValue> sources = new ArrayList<>();
         for (int at = 3; at < args.length; at++) {
             Entry entry = db.read(args[at]);

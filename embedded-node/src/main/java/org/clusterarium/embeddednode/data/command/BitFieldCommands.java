@@ -3,19 +3,18 @@ package org.clusterarium.embeddednode.data.command;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.BitmapValue;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
-import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
 /** BITFIELD and BITFIELD_RO: strings as arrays of integers of any width (bitfieldGeneric, bitops.c). */
-public final class BitFieldCommands {
+final class BitFieldCommands {
     private static final int MOST_SIGNED_BITS = 64;
     private static final int MOST_UNSIGNED_BITS = 63;
 
@@ -49,13 +48,9 @@ public final class BitFieldCommands {
 
     private record Operation(Kind kind, Type type, long offset, long operand, Overflow overflow) {}
 
-    private final Databases keyspace;
+    private BitFieldCommands() {}
 
-    public BitFieldCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(command("bitfield", call -> run(call, false)), command("bitfield_ro", call -> run(call, true)));
     }
 
@@ -103,8 +98,8 @@ public final class BitFieldCommands {
 
     private static Type type(byte[] word) {
         boolean signed = word.length > 0 && word[0] == 'i';
-        byte[] digits = word.length == 0 ? word : java.util.Arrays.copyOfRange(word, 1, word.length);
-        long bits = Decimal.isLong(digits) ? Decimal.toLong(digits) : 0;
+        byte[] digits = word.length == 0 ? word : Arrays.copyOfRange(word, 1, word.length);
+        long bits = Arguments.integerOr(digits, 0);
         boolean known = signed || (word.length > 0 && word[0] == 'u');
         if (!known || bits < 1 || bits > (signed ? MOST_SIGNED_BITS : MOST_UNSIGNED_BITS)) {
             throw new CommandError(
@@ -119,18 +114,18 @@ public final class BitFieldCommands {
         if (word.length == 0 || word[0] != '#') {
             return BitCommands.offset(word);
         }
-        byte[] digits = java.util.Arrays.copyOfRange(word, 1, word.length);
-        long index = Decimal.isLong(digits) ? Decimal.toLong(digits) : -1;
+        byte[] digits = Arrays.copyOfRange(word, 1, word.length);
+        long index = Arguments.integerOr(digits, -1);
         if (index < 0 || index > Long.MAX_VALUE / type.bits()) {
             throw BitCommands.badOffset();
         }
         return BitCommands.checkedOffset(index * type.bits());
     }
 
-    private void run(CommandCall call, boolean readOnly) {
+    private static void run(CommandCall call, boolean readOnly) {
         byte[][] args = call.args();
         List<Operation> operations = parsed(args);
-        Database db = keyspace.db(call.client().db);
+        Database db = call.db();
         long lastWritten = -1;
         for (Operation operation : operations) {
             if (operation.kind() != Kind.GET) {
@@ -144,8 +139,10 @@ public final class BitFieldCommands {
         Entry entry = lastWritten < 0 ? db.read(args[1]) : db.find(args[1]);
         StringValue old = entry == null ? new StringValue(new byte[0]) : Strings.of(entry);
         if (lastWritten < 0) {
-            call.reply().array(operations.size());
-            operations.forEach(operation -> call.reply().integer(read(old, operation.type(), operation.offset())));
+            call.reply()
+                    .array(
+                            operations,
+                            operation -> call.reply().integer(read(old, operation.type(), operation.offset())));
             return;
         }
         Strings.checkLength((lastWritten >> 3) + 1);

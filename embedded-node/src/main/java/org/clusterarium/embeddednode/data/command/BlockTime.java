@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -33,15 +35,13 @@ final class BlockTime {
 
     /** Whole milliseconds; 0 is for ever. */
     static long ofMillis(byte[] argument, long nowMillis) {
-        long millis;
-        try {
-            millis = Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw new CommandError("ERR timeout is not an integer or out of range");
-        }
-        if (millis < 0) {
-            throw new CommandError("ERR timeout is negative");
-        }
-        return Math.min(millis, Long.MAX_VALUE - nowMillis);
+        return Math.min(millis(argument), Long.MAX_VALUE - nowMillis);
+    }
+
+    /** Whole milliseconds, 0 or more. */
+    static long millis(byte[] argument) {
+        long millis = Arguments.integer(argument, "ERR timeout is not an integer or out of range");
+        refuseIf(millis < 0, "ERR timeout is negative");
+        return millis;
     }
 }

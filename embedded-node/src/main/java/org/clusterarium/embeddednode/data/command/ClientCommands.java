@@ -4,6 +4,8 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** CLIENT and its sub-commands (clientCommand, networking.c). */
 public final class ClientCommands {
+    private static final int KILL_BY_ADDRESS = 3;
     private final ServerEnvironment node;
     private final ClientListing listing;
     private final TrackingCommands tracking;
@@ -40,7 +43,7 @@ public final class ClientCommands {
                 command("client|setname", this::setname),
                 command("client|info", call -> call.reply().verbatim(listing.line(call.client()) + "\n")),
                 command("client|list", call -> call.reply().verbatim(listing.list(call.args()))),
-                command("client|kill", new ClientKill(node)::execute),
+                command("client|kill", this::kill),
                 command("client|pause", this::pause),
                 command("client|unpause", this::unpause),
                 command("client|reply", ClientCommands::reply),
@@ -80,10 +83,7 @@ public final class ClientCommands {
 
     /** Nothing is evicted here, so that it makes no difference who touches a key. */
     private static void noTouch(CommandCall call) {
-        byte[] choice = call.args()[2];
-        if (!Arguments.is(choice, "on") && !Arguments.is(choice, "off")) {
-            throw CommandError.syntax();
-        }
+        Arguments.either(call.args()[2], "on", "off");
         call.reply().ok();
     }
 
@@ -126,15 +126,7 @@ public final class ClientCommands {
         if (!all && !Arguments.is(args[3], "write")) {
             throw new CommandError("ERR CLIENT PAUSE mode must be WRITE or ALL");
         }
-        long millis;
-        try {
-            millis = Arguments.integer(args[2]);
-        } catch (CommandError e) {
-            throw new CommandError("ERR timeout is not an integer or out of range");
-        }
-        if (millis < 0) {
-            throw new CommandError("ERR timeout is negative");
-        }
+        long millis = BlockTime.millis(args[2]);
         if (millis > Long.MAX_VALUE - node.nowMillis()) {
             throw new CommandError("ERR timeout is out of range");
         }
@@ -186,11 +178,72 @@ public final class ClientCommands {
     }
 
     private void noEvict(CommandCall call) {
-        byte[] choice = call.args()[2];
-        if (!Arguments.is(choice, "on") && !Arguments.is(choice, "off")) {
+        call.client().noEvict = Arguments.either(call.args()[2], "on", "off");
+        call.reply().ok();
+    }
+
+    /** CLIENT KILL in its old form (address) and its new one (filters). */
+    private void kill(CommandCall call) {
+        byte[][] args = call.args();
+        if (args.length == KILL_BY_ADDRESS) {
+            String address = Arguments.text(args[2]);
+            if (kill(call, client -> client.remoteAddress().equals(address)) == 0) {
+                throw new CommandError("ERR No such client");
+            }
+            call.reply().ok();
+            return;
+        }
+        if (args.length % 2 != 0) {
             throw CommandError.syntax();
         }
-        call.client().noEvict = Arguments.is(choice, "on");
-        call.reply().ok();
+        boolean skipMe = true;
+        Predicate<Client> wanted = client -> true;
+        for (int at = 2; at < args.length; at += 2) {
+            if (Arguments.is(args[at], "skipme")) {
+                skipMe = Arguments.either(args[at + 1], "yes", "no");
+            } else {
+                wanted = wanted.and(filter(args[at], args[at + 1]));
+            }
+        }
+        boolean spare = skipMe;
+        Client me = call.client();
+        Predicate<Client> chosen = wanted.and(client -> !spare || client != me);
+        call.reply().integer(kill(call, chosen));
+    }
+
+    private Predicate<Client> filter(byte[] name, byte[] value) {
+        String text = Arguments.text(value);
+        if (Arguments.is(name, "id")) {
+            long id = Arguments.atLeast(value, 1, "ERR client-id should be greater than 0");
+            return client -> client.shownId() == id;
+        }
+        if (Arguments.is(name, "addr")) {
+            return client -> client.remoteAddress().equals(text);
+        }
+        if (Arguments.is(name, "laddr")) {
+            return client -> client.localAddress().equals(text);
+        }
+        if (Arguments.is(name, "type")) {
+            return ClientListing.ofType(value);
+        }
+        if (Arguments.is(name, "user")) {
+            if (!node.access().exists(text)) {
+                throw new CommandError("ERR No such user '" + text + "'");
+            }
+            return client -> client.user != null && client.user.name().equals(text);
+        }
+        throw CommandError.syntax();
+    }
+
+    private int kill(CommandCall call, Predicate<Client> chosen) {
+        List<Client> victims = node.clients().all().stream().filter(chosen).collect(Collectors.toList());
+        for (Client victim : victims) {
+            if (victim == call.client()) {
+                victim.closing = true;
+            } else {
+                node.clients().close(victim);
+            }
+        }
+        return victims.size();
     }
 }

@@ -78,7 +78,8 @@ public final class ClientListing {
         return commands.stream().mapToLong(ClientListing::bytes).sum();
     }
 
-    static long bytes(byte[][] command) {
+    /** The bytes of all arguments of a command. */
+    public static long bytes(byte[][] command) {
         long bytes = 0;
         for (byte[] argument : command) {
             bytes += argument.length;
@@ -119,12 +120,7 @@ public final class ClientListing {
     }
 
     private Stream<Client> withId(byte[] argument) {
-        long id;
-        try {
-            id = Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw new CommandError("ERR Invalid client ID");
-        }
+        long id = Arguments.integer(argument, "ERR Invalid client ID");
         return node.clients().all().stream().filter(client -> client.shownId() == id);
     }
 

@@ -90,7 +90,7 @@ public final class Command {
         this.isNotOffered = spec.is(CommandFlag.NOT_OFFERED);
         this.isForSubscribers = FOR_SUBSCRIBERS.contains(spec.name());
         this.answersByMessages = spec.name().endsWith("subscribe");
-        this.wakes = !spec.group().equals("stream") || WAKING_READERS.contains(spec.name());
+        this.wakes = !spec.doc().group().equals("stream") || WAKING_READERS.contains(spec.name());
         this.isNeverQueued = NEVER_QUEUED.contains(spec.name());
         this.touchesKeyspace = isWrite || spec.is(CommandFlag.READONLY) || spec.is(CommandFlag.MAY_REPLICATE);
     }
@@ -109,8 +109,7 @@ public final class Command {
             if (script.contains(ScriptFlag.ALLOW_STALE)) {
                 flags.add(CommandFlag.STALE);
             }
-            return new Command(
-                    new CommandSpec(spec.name(), spec.arity(), flags, spec.keys(), spec.doc(), spec.handler()));
+            return new Command(spec.withFlags(flags));
         });
     }
 
@@ -132,7 +131,7 @@ public final class Command {
     }
 
     public boolean hasKeys() {
-        return spec.firstKey() > 0 || spec.keys().finder() != null;
+        return spec.keys().first() > 0 || spec.keys().finder() != null;
     }
 
     /** The keys of a call whose number of arguments was checked; positions beyond the arguments are left out. */

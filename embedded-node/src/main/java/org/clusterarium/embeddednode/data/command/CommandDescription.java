@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
@@ -26,15 +25,14 @@ final class CommandDescription {
         reply.array(INFO_FIELDS);
         reply.bulk(spec.name());
         reply.integer(spec.arity());
-        words(reply, flags(spec), ReplyWriter::simple);
-        reply.integer(spec.firstKey());
-        reply.integer(spec.lastKey());
-        reply.integer(spec.keyStep());
-        words(reply, AclCategories.of(spec), ReplyWriter::simple);
-        words(reply, CommandTips.of(spec.name()), ReplyWriter::bulk);
+        reply.set(flags(spec), reply::simple);
+        reply.integer(spec.keys().first());
+        reply.integer(spec.keys().last());
+        reply.integer(spec.keys().step());
+        reply.set(AclCategories.of(spec), reply::simple);
+        reply.set(CommandTips.of(spec.name()), reply::bulk);
         List<KeySpecification> keys = command.keySpecifications();
-        reply.set(keys.size());
-        keys.forEach(key -> key.write(reply, spec));
+        reply.set(keys, key -> key.write(reply, spec));
         Collection<Command> children =
                 command.children() == null ? List.of() : command.children().all();
         if (children.isEmpty()) {
@@ -43,11 +41,6 @@ final class CommandDescription {
             reply.array(children.size());
         }
         children.forEach(child -> describe(reply, child));
-    }
-
-    static void words(ReplyWriter reply, Collection<String> words, BiConsumer<ReplyWriter, String> write) {
-        reply.set(words.size());
-        words.forEach(word -> write.accept(reply, word));
     }
 
     private static List<String> flags(CommandSpec spec) {
@@ -69,9 +62,9 @@ final class CommandDescription {
         reply.bulk(spec.name());
         boolean hasArguments = ArgumentDocs.has(spec.name());
         reply.map(3 + (hasArguments ? 1 : 0) + (children == null ? 0 : 1));
-        reply.field("summary", spec.summary());
-        reply.field("since", spec.since());
-        reply.field("group", spec.group());
+        reply.field("summary", spec.doc().summary());
+        reply.field("since", spec.doc().since());
+        reply.field("group", spec.doc().group());
         if (hasArguments) {
             reply.bulk("arguments");
             ArgumentDocs.write(reply, spec.name());
@@ -143,7 +136,7 @@ final class CommandDescription {
             optional(reply, "deprecated_since", marked.get('~'));
             if (!flags.isEmpty()) {
                 reply.bulk("flags");
-                CommandDescription.words(reply, flags, ReplyWriter::simple);
+                reply.set(flags, reply::simple);
             }
             if (nested) {
                 words.remove();

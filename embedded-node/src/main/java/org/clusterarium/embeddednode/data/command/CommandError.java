@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.data.command;
 
+import java.util.Locale;
+
 /** Ends a command with an error reply. Thrown before the command changed anything; costs no stack trace. */
 public final class CommandError extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -12,6 +14,13 @@ public final class CommandError extends RuntimeException {
     /** The error line without the leading dash. */
     public String text() {
         return String.valueOf(getMessage());
+    }
+
+    /** Ends the command with that error line if the condition holds. */
+    public static void refuseIf(boolean wrong, String text) {
+        if (wrong) {
+            throw new CommandError(text);
+        }
     }
 
     public static CommandError syntax() {
@@ -34,12 +43,12 @@ public final class CommandError extends RuntimeException {
     /** A sub-command that is unknown, or known with other arguments (addReplySubcommandSyntaxError, networking.c). */
     public static CommandError subcommandSyntax(String container, byte[] sub) {
         return new CommandError("ERR unknown subcommand or wrong number of arguments for '"
-                + Arguments.printable(sub, 128) + "'. Try " + container.toUpperCase(java.util.Locale.ROOT) + " HELP.");
+                + Arguments.printable(sub, 128) + "'. Try " + container.toUpperCase(Locale.ROOT) + " HELP.");
     }
 
     /** A sub-command that the container does not know (processCommand, server.c). */
     public static CommandError unknownSubcommand(String container, byte[] sub) {
         return new CommandError("ERR unknown subcommand '" + Arguments.printable(sub, 128) + "'. Try "
-                + container.toUpperCase(java.util.Locale.ROOT) + " HELP.");
+                + container.toUpperCase(Locale.ROOT) + " HELP.");
     }
 }

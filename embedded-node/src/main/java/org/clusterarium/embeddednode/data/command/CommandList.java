@@ -143,6 +143,39 @@ public final class CommandList {
             # cluster
             asking 1 fast - 3.0.0 Sent by cluster clients after an -ASK redirect
             cluster -2 - - 3.0.0 A container for cluster commands
+            cluster|addslots -3 admin,stale,no_async_loading - 3.0.0 Assign new hash slots to receiving node
+            cluster|addslotsrange -4 admin,stale,no_async_loading - 7.0.0 Assign new hash slots to receiving node
+            cluster|bumpepoch 2 admin,stale,no_async_loading - 3.0.0 Advance the cluster config epoch
+            cluster|cancelslotmigrations 2 admin,stale,no_async_loading - 9.0.0 Cancel all current ongoing slot migration operations.
+            cluster|count-failure-reports 3 admin,stale - 3.0.0 Return the number of failure reports active for a given node
+            cluster|countkeysinslot 3 stale - 3.0.0 Return the number of local keys in the specified hash slot
+            cluster|delslots -3 admin,stale,no_async_loading - 3.0.0 Set hash slots as unbound in receiving node
+            cluster|delslotsrange -4 admin,stale,no_async_loading - 7.0.0 Set hash slots as unbound in receiving node
+            cluster|failover -2 admin,stale,no_async_loading - 3.0.0 Forces a replica to perform a manual failover of its master.
+            cluster|flushslots 2 admin,stale,no_async_loading - 3.0.0 Delete a node's own slots information
+            cluster|forget 3 admin,stale,no_async_loading - 3.0.0 Remove a node from the nodes table
+            cluster|getkeysinslot 4 stale - 3.0.0 Return local key names in the specified hash slot
+            cluster|getslotmigrations 2 admin,stale,no_async_loading - 9.0.0 Gets the status of ongoing and recently finished slot import and export operations.
+            cluster|help 2 loading,stale - 5.0.0 Show helpful text about the different subcommands
+            cluster|info 2 stale - 3.0.0 Provides info about Redis Cluster node state
+            cluster|keyslot 3 stale - 3.0.0 Returns the hash slot of the specified key
+            cluster|links 2 stale - 7.0.0 Returns a list of all TCP links to and from peer nodes in cluster
+            cluster|meet -4 admin,stale,no_async_loading - 3.0.0 Force a node cluster to handshake with another node
+            cluster|migrateslots -4 admin,stale,no_async_loading - 9.0.0 Migrate the given slots from this node to the specified nodes.
+            cluster|myid 2 stale - 3.0.0 Return the node id
+            cluster|myshardid 2 stale - 7.2.0 Returns the shard ID of a node.
+            cluster|nodes 2 stale - 3.0.0 Get Cluster config for the node
+            cluster|replicas 3 admin,stale - 5.0.0 List replica nodes of the specified master node
+            cluster|replicate 3 admin,stale,no_async_loading - 3.0.0 Reconfigure a node as a replica of the specified master node
+            cluster|reset -2 admin,noscript,stale - 3.0.0 Reset a Redis Cluster node
+            cluster|saveconfig 2 admin,stale,no_async_loading - 3.0.0 Forces the node to save cluster state on disk
+            cluster|set-config-epoch 3 admin,stale,no_async_loading - 3.0.0 Set the configuration epoch in a new node
+            cluster|setslot -4 admin,stale,no_async_loading - 3.0.0 Bind a hash slot to a specific node
+            cluster|shards 2 stale - 7.0.0 Get array of cluster slots to node mappings
+            cluster|slaves 3 admin,stale - 3.0.0 List replica nodes of the specified master node
+            cluster|slot-stats -4 loading,stale - 8.0.0 Return an array of slot usage statistics for slots assigned to the current node.
+            cluster|slots 2 stale - 3.0.0 Get array of Cluster slot to node mappings
+            cluster|syncslots -3 admin,stale,no_async_loading - 9.0.0 A container for internal slot migration commands.
             readonly 1 loading,stale,fast - 3.0.0 Enables read queries for a connection to a cluster replica node
             readwrite 1 loading,stale,fast - 3.0.0 Disables read queries for a connection to a cluster replica node
             # sentinel
@@ -188,7 +221,7 @@ public final class CommandList {
         if (row == null) {
             throw new IllegalArgumentException("the list of commands does not have " + name);
         }
-        Keys keys = new Keys(row.firstKey(), row.lastKey(), row.keyStep(), finder);
+        Keys keys = new Keys(row.keys().first(), row.keys().last(), row.keys().step(), finder);
         return new CommandSpec(row.name(), row.arity(), row.flags(), keys, row.doc(), handler);
     }
 
@@ -224,7 +257,7 @@ public final class CommandList {
 
     private static Keys keys(String text) {
         if (text.equals("-")) {
-            return new Keys(0, 0, 0, null);
+            return Keys.NONE;
         }
         String[] numbers = text.split(",");
         int first = Integer.parseInt(numbers[0]);

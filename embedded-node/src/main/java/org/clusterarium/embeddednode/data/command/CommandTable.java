@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -112,20 +113,32 @@ public final class CommandTable {
         return offered;
     }
 
-    /** As {@link #all}, and those that are known by name only. */
-    public Collection<Command> known() {
-        return byName.values();
+    /** The number of commands, also of those that are known by name only; without sub-commands. */
+    public int size() {
+        return byName.size();
+    }
+
+    /** Every command, also those that are known by name only, sorted by name. Each is followed by its sub-commands. */
+    public List<Command> withSubcommands() {
+        List<Command> all = new ArrayList<>();
+        for (Command command : byName.values()) {
+            all.add(command);
+            CommandTable children = command.children();
+            if (children != null) {
+                all.addAll(children.withSubcommands());
+            }
+        }
+        return all;
+    }
+
+    /** As {@link #withSubcommands}, only those that are offered. */
+    Stream<Command> offeredWithSubcommands() {
+        return withSubcommands().stream().filter(command -> !command.isNotOffered);
     }
 
     /** Sets all counters to zero, those of sub-commands too. */
     public void resetCounters() {
-        for (Command command : byName.values()) {
-            command.resetCounters();
-            CommandTable children = command.children();
-            if (children != null) {
-                children.resetCounters();
-            }
-        }
+        withSubcommands().forEach(Command::resetCounters);
     }
 
     private static int hash(byte[] name) {

@@ -60,9 +60,7 @@ public final class ConfigCommands {
             });
         }
         call.reply().map(chosen.size());
-        chosen.forEach((name, value) -> {
-            call.reply().field(name, value);
-        });
+        chosen.forEach(call.reply()::field);
     }
 
     private String masterAddress() {

@@ -65,17 +65,13 @@ public final class ConnectionCommands {
         if (args.length > 3) {
             throw CommandError.syntax();
         }
-        if (args.length == 2 && needsNoPassword()) {
+        if (args.length == 2 && node.access().defaultNeedsNoPassword()) {
             throw new CommandError(
                     "ERR AUTH <password> called without any password configured for the default user. Are you sure your "
                             + "configuration is correct?");
         }
         authenticate(call, args.length == 2 ? DEFAULT_USER : args[1], args[args.length - 1]);
         call.reply().ok();
-    }
-
-    private boolean needsNoPassword() {
-        return node.access().defaultNeedsNoPassword();
     }
 
     private void authenticate(CommandCall call, byte[] user, byte[] password) {
@@ -113,12 +109,7 @@ public final class ConnectionCommands {
     }
 
     private static int version(byte[] argument) {
-        long version;
-        try {
-            version = Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw new CommandError("ERR Protocol version is not an integer or out of range");
-        }
+        long version = Arguments.integer(argument, "ERR Protocol version is not an integer or out of range");
         if (version != 2 && version != 3) {
             throw new CommandError("NOPROTO unsupported protocol version");
         }

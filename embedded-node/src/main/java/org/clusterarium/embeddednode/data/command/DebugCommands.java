@@ -4,7 +4,6 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -102,8 +101,10 @@ public final class DebugCommands {
     }
 
     private void help(CommandCall call) {
-        call.reply().array(subcommands.size());
-        subcommands.forEach(subcommand -> call.reply().simple("DEBUG " + subcommand.name() + subcommand.help()));
+        call.reply()
+                .array(
+                        subcommands,
+                        subcommand -> call.reply().simple("DEBUG " + subcommand.name() + subcommand.help()));
     }
 
     private void digest(CommandCall call) {
@@ -111,17 +112,16 @@ public final class DebugCommands {
     }
 
     private void digestValues(CommandCall call) {
-        Database database = keyspace.db(call.client().db);
+        Database database = call.db();
         List<String> digests = Arrays.stream(call.args(), 2, call.args().length)
                 .map(key -> new DatasetDigest(sha1).ofValue(database, database.peek(key)))
                 .toList();
-        call.reply().array(digests.size());
-        digests.forEach(call.reply()::simple);
+        call.reply().array(digests, call.reply()::simple);
     }
 
     private void object(CommandCall call) {
         keyspace.mode(ExpiryMode.IGNORE);
-        Entry entry = keyspace.db(call.client().db).peek(call.args()[2]);
+        Entry entry = call.db().peek(call.args()[2]);
         if (entry == null) {
             throw new CommandError("ERR no such key");
         }
@@ -139,7 +139,7 @@ public final class DebugCommands {
         if (count < 0 || size < 0 || size > node.config().get(Directives.PROTO_MAX_BULK_LEN)) {
             throw new CommandError("ERR value is out of range, must be positive");
         }
-        Database database = keyspace.db(call.client().db);
+        Database database = call.db();
         for (long number = 0; number < count; number++) {
             byte[] key = Arguments.bytes(prefix + ":" + number);
             byte[] value = Arguments.bytes("value:" + number);
@@ -191,7 +191,7 @@ public final class DebugCommands {
 
         static void reply(CommandCall call) {
             ReplyWriter reply = call.reply();
-            String type = Arguments.text(call.args()[2]).toLowerCase(Locale.ROOT);
+            String type = Arguments.lowerCase(call.args()[2]);
             switch (type) {
                 case "string" -> reply.bulk("Hello World");
                 case "integer" -> reply.integer(12345);

@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
@@ -10,26 +11,23 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 
 /** DUMP and RESTORE: values on their way between servers (cluster.c). */
-public final class DumpCommands {
+final class DumpCommands {
     private static final byte[] ABSTTL = Arguments.bytes("ABSTTL");
     private static final byte[] DEL = Arguments.bytes("DEL");
 
     private final NodeEnvironment node;
-    private final Databases keyspace;
 
-    public DumpCommands(NodeEnvironment node, Databases keyspace) {
+    DumpCommands(NodeEnvironment node) {
         this.node = node;
-        this.keyspace = keyspace;
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(
                 command("dump", this::dump),
                 command("restore", this::restore),
@@ -37,7 +35,7 @@ public final class DumpCommands {
     }
 
     private void dump(CommandCall call) {
-        Entry entry = keyspace.db(call.client().db).find(call.args()[1]);
+        Entry entry = call.db().find(call.args()[1]);
         if (entry == null) {
             call.reply().nullBulk();
         } else {
@@ -48,7 +46,7 @@ public final class DumpCommands {
     private void restore(CommandCall call) {
         byte[][] args = call.args();
         RestoreOptions options = RestoreOptions.of(args);
-        Database db = keyspace.db(call.client().db);
+        Database db = call.db();
         if (!options.replace && db.find(args[1]) != null) {
             throw new CommandError("BUSYKEY Target key name already exists.");
         }
@@ -59,11 +57,13 @@ public final class DumpCommands {
         if (!DumpPayload.isIntact(args[3], node.config().get(Directives.ANSWER_AS))) {
             throw new CommandError("ERR DUMP payload version or checksum are wrong");
         }
-        Value value = value(args[3]);
-        long expireAt = ttl == 0 || options.absolute ? ttl : ExpiryTime.PX.any(ttl, keyspace.nowMillis(), "restore");
+        Value value = value(call, args[3]);
+        long expireAt = ttl == 0 || options.absolute
+                ? ttl
+                : ExpiryTime.PX.any(ttl, call.keyspace().nowMillis(), "restore");
         boolean existed = options.replace && db.remove(args[1]);
         call.reply().ok();
-        if (expireAt > 0 && expireAt <= keyspace.nowMillis() && !call.client().isMasterLink) {
+        if (expireAt > 0 && expireAt <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
             if (existed) {
                 call.changed(1);
                 call.propagateInstead(DEL, args[1]);
@@ -74,12 +74,12 @@ public final class DumpCommands {
         if (expireAt > 0) {
             db.expireAt(entry, expireAt);
         }
-        if (keyspace.frequency().isCounted()) {
+        if (call.keyspace().frequency().isCounted()) {
             if (options.frequency >= 0) {
-                keyspace.frequency().set(entry, (int) options.frequency);
+                call.keyspace().frequency().set(entry, (int) options.frequency);
             }
         } else if (options.idleSeconds >= 0) {
-            entry.idle(keyspace.nowMillis(), options.idleSeconds);
+            entry.idle(call.keyspace().nowMillis(), options.idleSeconds);
         }
         call.changed(1);
         boolean relative = expireAt > 0 && !options.absolute;
@@ -88,9 +88,9 @@ public final class DumpCommands {
         }
     }
 
-    private Value value(byte[] payload) {
+    private Value value(CommandCall call, byte[] payload) {
         try {
-            return DumpPayload.read(payload, keyspace.values());
+            return DumpPayload.read(payload, call.keyspace().values());
         } catch (RdbFormatException damaged) {
             node.log(LogLevel.WARNING, "RESTORE refused a payload: " + damaged.getMessage());
             throw new CommandError("ERR Bad data format");
@@ -129,10 +129,10 @@ public final class DumpCommands {
                     options.absolute = true;
                 } else if (Arguments.is(args[at], "idletime") && more && options.frequency == -1) {
                     options.idleSeconds = Arguments.integer(args[++at]);
-                    refuse(options.idleSeconds < 0, "ERR Invalid IDLETIME value, must be >= 0");
+                    refuseIf(options.idleSeconds < 0, "ERR Invalid IDLETIME value, must be >= 0");
                 } else if (Arguments.is(args[at], "freq") && more && options.idleSeconds == -1) {
                     options.frequency = Arguments.integer(args[++at]);
-                    refuse(
+                    refuseIf(
                             options.frequency < 0 || options.frequency > MOST_FREQUENT,
                             "ERR Invalid FREQ value, must be >= 0 and <= 255");
                 } else {
@@ -140,12 +140,6 @@ public final class DumpCommands {
                 }
             }
             return options;
-        }
-
-        private static void refuse(boolean wrong, String error) {
-            if (wrong) {
-                throw new CommandError(error);
-            }
         }
     }
 }

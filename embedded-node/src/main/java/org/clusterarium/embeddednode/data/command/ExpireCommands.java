@@ -6,25 +6,20 @@ import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 
 /** Expiry of keys (expire.c). Expiries travel to replicas as absolute times, so that they mean the same however late they arrive. */
-public final class ExpireCommands {
+final class ExpireCommands {
     private static final byte[] PEXPIREAT = Arguments.bytes("PEXPIREAT");
     private static final byte[] DEL = Arguments.bytes("DEL");
     private static final int FIRST_OPTION = 3;
     private static final long NO_KEY = -2;
     private static final long MILLIS_PER_SECOND = 1000;
 
-    private final Databases keyspace;
+    private ExpireCommands() {}
 
-    public ExpireCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
                 command("expire", call -> expire(call, ExpiryTime.EX, "expire")),
                 command("pexpire", call -> expire(call, ExpiryTime.PX, "pexpire")),
@@ -34,36 +29,38 @@ public final class ExpireCommands {
                 command("pttl", call -> time(call, ExpiryTime.PX)),
                 command("expiretime", call -> time(call, ExpiryTime.EXAT)),
                 command("pexpiretime", call -> time(call, ExpiryTime.PXAT)),
-                command("persist", this::persist));
+                command("persist", ExpireCommands::persist));
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
-    private void expire(CommandCall call, ExpiryTime unit, String name) {
+    private static void expire(CommandCall call, ExpiryTime unit, String name) {
         byte[][] args = call.args();
         ExpiryConditions conditions = ExpiryConditions.of(args, FIRST_OPTION, args.length);
-        long when = unit.any(Arguments.integer(args[2]), keyspace.nowMillis(), name);
-        Database db = db(call);
+        long when = unit.any(Arguments.integer(args[2]), call.keyspace().nowMillis(), name);
+        Database db = call.db();
         Entry entry = db.find(args[1]);
         if (entry == null || !conditions.allow(db.expireAt(entry), when)) {
             call.reply().integer(0);
             return;
         }
-        if (when <= keyspace.nowMillis() && !call.client().isMasterLink) {
-            db.drop(entry);
-            call.propagateInstead(DEL, args[1]);
-        } else {
-            db.expireAt(entry, when);
-            call.propagateInstead(PEXPIREAT, args[1], Arguments.bytes(when));
-        }
-        call.changed(1);
+        expireAt(call, entry, when);
         call.reply().integer(1);
     }
 
-    private void time(CommandCall call, ExpiryTime unit) {
-        Database db = db(call);
+    /** Gives the first key of a call an expiry in Unix milliseconds. A master deletes the key if that time is over. */
+    static void expireAt(CommandCall call, Entry entry, long when) {
+        byte[] key = call.args()[1];
+        if (when <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
+            call.db().drop(entry);
+            call.propagateInstead(DEL, key);
+        } else {
+            call.db().expireAt(entry, when);
+            call.propagateInstead(PEXPIREAT, key, Arguments.bytes(when));
+        }
+        call.changed(1);
+    }
+
+    private static void time(CommandCall call, ExpiryTime unit) {
+        Database db = call.db();
         Entry entry = db.peek(call.args()[1]);
         if (entry == null) {
             call.reply().integer(NO_KEY);
@@ -74,7 +71,7 @@ public final class ExpireCommands {
             call.reply().integer(-1);
             return;
         }
-        long millis = unit.absolute() ? at : Math.max(0, at - keyspace.nowMillis());
+        long millis = unit.absolute() ? at : Math.max(0, at - call.keyspace().nowMillis());
         // Unsigned, since the greatest time that can be set leaves no room to round up.
         call.reply()
                 .integer(
@@ -83,8 +80,8 @@ public final class ExpireCommands {
                                 : millis);
     }
 
-    private void persist(CommandCall call) {
-        Database db = db(call);
+    private static void persist(CommandCall call) {
+        Database db = call.db();
         Entry entry = db.find(call.args()[1]);
         boolean had = entry != null && db.persist(entry);
         if (had) {

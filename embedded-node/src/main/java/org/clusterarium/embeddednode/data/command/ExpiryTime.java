@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.data.command;
 
+import org.jspecify.annotations.Nullable;
+
 /** Reads an expiry argument into absolute Unix milliseconds (getExpireMillisecondsOrReply of t_string.c, expireGenericCommand of expire.c). */
 record ExpiryTime(boolean seconds, boolean absolute) {
     private static final long MILLIS_PER_SECOND = 1000;
@@ -9,6 +11,18 @@ record ExpiryTime(boolean seconds, boolean absolute) {
     static final ExpiryTime PX = new ExpiryTime(false, false);
     static final ExpiryTime EXAT = new ExpiryTime(true, true);
     static final ExpiryTime PXAT = new ExpiryTime(false, true);
+
+    /** The unit that the option EX, PX, EXAT or PXAT names; null for another word. */
+    static @Nullable ExpiryTime named(byte[] word) {
+        if (Arguments.is(word, "ex")) {
+            return EX;
+        } else if (Arguments.is(word, "px")) {
+            return PX;
+        } else if (Arguments.is(word, "exat")) {
+            return EXAT;
+        }
+        return Arguments.is(word, "pxat") ? PXAT : null;
+    }
 
     /** For SET, GETEX and SETEX: only positive numbers. */
     long positive(byte[] argument, long nowMillis, String command) {

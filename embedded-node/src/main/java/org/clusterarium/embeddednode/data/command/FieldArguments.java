@@ -1,6 +1,5 @@
 package org.clusterarium.embeddednode.data.command;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -23,19 +22,14 @@ record FieldArguments(int keyword, List<byte[]> fields) {
         if (keyword >= args.length || !Arguments.is(args[keyword], "fields")) {
             throw new CommandError("ERR Mandatory argument FIELDS is missing or not at the right position");
         }
-        long count;
-        try {
-            count = keyword + 1 < args.length ? Arguments.integer(args[keyword + 1]) : 0;
-        } catch (CommandError noNumber) {
-            count = 0;
-        }
+        long count = keyword + 1 < args.length ? Arguments.integerOr(args[keyword + 1], 0) : 0;
         if (count <= 0) {
             throw new CommandError(notPositive);
         }
         if (count != args.length - keyword - 2) {
             throw new CommandError("ERR The `numfields` parameter must match the number of arguments");
         }
-        return new FieldArguments(keyword, rest(args, keyword));
+        return new FieldArguments(keyword, Arguments.from(args, keyword + 2));
     }
 
     /** Where Valkey 9 finds FIELDS, at the earliest at that argument; the last argument when there is none. */
@@ -56,10 +50,6 @@ record FieldArguments(int keyword, List<byte[]> fields) {
         if (count <= 0 || count > args.length || count * each != args.length - keyword - 2) {
             throw new CommandError(COUNT_OF_VALKEY);
         }
-        return new FieldArguments(keyword, rest(args, keyword));
-    }
-
-    private static List<byte[]> rest(byte[][] args, int keyword) {
-        return Arrays.asList(args).subList(keyword + 2, args.length);
+        return new FieldArguments(keyword, Arguments.from(args, keyword + 2));
     }
 }

@@ -1,6 +1,5 @@
 package org.clusterarium.embeddednode.data.command;
 
-import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
@@ -59,19 +58,14 @@ final class FieldOptions {
     }
 
     private List<byte[]> pairsOfRedis(byte[][] args, int keyword) {
-        long count;
-        try {
-            count = Arguments.integer(args[keyword + 1]);
-        } catch (CommandError noNumber) {
-            count = 0;
-        }
+        long count = Arguments.integerOr(args[keyword + 1], 0);
         if (count <= 0 || count > Integer.MAX_VALUE) {
             throw new CommandError("ERR invalid number of fields");
         }
         if (2 * count != args.length - keyword - 2) {
             throw CommandError.arity("hsetex");
         }
-        return Arrays.asList(args).subList(keyword + 2, args.length);
+        return Arguments.from(args, keyword + 2);
     }
 
     private void read(byte[][] args, int end) {
@@ -90,7 +84,7 @@ final class FieldOptions {
 
     /** Reads one option; answers how many arguments it has, 0 when it is none. */
     private int option(byte[][] args, int at) {
-        ExpiryTime given = unit(args[at]);
+        ExpiryTime given = ExpiryTime.named(args[at]);
         if (given != null && at + 1 < args.length) {
             once(unit != null || persist || keepTtl, ONE_TIME);
             unit = given;
@@ -114,7 +108,7 @@ final class FieldOptions {
         boolean ofKey = valkey && (Arguments.is(args[at], "nx") || Arguments.is(args[at], "xx"));
         if (ofSet && (ofFields || ofKey)) {
             once(!condition.isEmpty(), "ERR Only one of FXX or FNX arguments can be specified");
-            condition = Arguments.text(args[at]).toLowerCase(java.util.Locale.ROOT);
+            condition = Arguments.lowerCase(args[at]);
             return 1;
         }
         return 0;
@@ -124,17 +118,6 @@ final class FieldOptions {
         if (again) {
             throw valkey ? CommandError.syntax() : new CommandError(error);
         }
-    }
-
-    private static @Nullable ExpiryTime unit(byte[] word) {
-        if (Arguments.is(word, "ex")) {
-            return ExpiryTime.EX;
-        } else if (Arguments.is(word, "px")) {
-            return ExpiryTime.PX;
-        } else if (Arguments.is(word, "exat")) {
-            return ExpiryTime.EXAT;
-        }
-        return Arguments.is(word, "pxat") ? ExpiryTime.PXAT : null;
     }
 
     /** Reads the time, which Valkey does only after it has looked at the key. */

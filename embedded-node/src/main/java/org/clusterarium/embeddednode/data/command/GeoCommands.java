@@ -5,13 +5,10 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.clusterarium.embeddednode.resp.DoubleText;
@@ -22,20 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class GeoCommands {
     private static final int DISTANCE_DECIMALS = 4;
 
-    private final Databases keyspace;
-    private final SortedSetAddCommands sortedSets;
+    private GeoCommands() {}
 
-    GeoCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-        this.sortedSets = new SortedSetAddCommands(keyspace);
-    }
-
-    List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         List<CommandSpec> rows = new ArrayList<>(List.of(
-                command("geoadd", this::add),
-                command("geodist", this::distance),
-                command("geohash", this::hashes),
-                command("geopos", this::positions)));
+                command("geoadd", GeoCommands::add),
+                command("geodist", GeoCommands::distance),
+                command("geohash", GeoCommands::hashes),
+                command("geopos", GeoCommands::positions)));
         for (String name : List.of("georadius_ro", "georadiusbymember_ro", "geosearch", "geosearchstore")) {
             rows.add(command(name, call -> search(call, name)));
         }
@@ -58,22 +49,18 @@ final class GeoCommands {
         return destination == null ? List.of(args[1]) : List.of(args[1], destination);
     }
 
-    private @Nullable SortedSetValue read(CommandCall call, int place) {
-        return TypedValues.read(keyspace.db(call.client().db), call.args()[place], SortedSetValue.class);
-    }
-
     private static @Nullable GeoPoint find(@Nullable SortedSetValue set, byte[] name) {
         ScoredMember member = set == null ? null : set.find(name);
         return member == null ? null : GeoPoint.of(member.score());
     }
 
-    private void add(CommandCall call) {
+    private static void add(CommandCall call) {
         byte[][] args = call.args();
         List<byte[]> zadd = new ArrayList<>(List.of(Arguments.bytes("ZADD"), args[1]));
         Set<String> options = new HashSet<>();
         int at = 2;
         for (; at < args.length && Arguments.text(args[at]).matches("(?i)nx|xx|ch"); at++) {
-            options.add(Arguments.text(args[at]).toLowerCase(Locale.ROOT));
+            options.add(Arguments.lowerCase(args[at]));
             zadd.add(args[at]);
         }
         if ((args.length - at) % 3 != 0 || (options.contains("nx") && options.contains("xx"))) {
@@ -83,16 +70,16 @@ final class GeoCommands {
             zadd.add(Arguments.bytes(GeoPoint.parse(args, at).score()));
             zadd.add(args[at + 2]);
         }
-        sortedSets.add(call, zadd.toArray(byte[][]::new), 0);
+        SortedSetCommands.add(call, zadd.toArray(byte[][]::new), 0);
     }
 
-    private void distance(CommandCall call) {
+    private static void distance(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > 5) {
             throw CommandError.syntax();
         }
         double unit = args.length == 5 ? GeoSearch.metersPer(args[4]) : 1;
-        SortedSetValue set = read(call, 1);
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         GeoPoint from = find(set, args[2]);
         GeoPoint to = find(set, args[3]);
         if (from == null || to == null) {
@@ -102,16 +89,16 @@ final class GeoCommands {
         }
     }
 
-    private void hashes(CommandCall call) {
+    private static void hashes(CommandCall call) {
         each(call, point -> call.reply().bulk(point.geohash()), call.reply()::nullBulk);
     }
 
-    private void positions(CommandCall call) {
+    private static void positions(CommandCall call) {
         each(call, point -> point.write(call.reply()), call.reply()::nullArray);
     }
 
-    private void each(CommandCall call, Consumer<GeoPoint> known, Runnable unknown) {
-        SortedSetValue set = read(call, 1);
+    private static void each(CommandCall call, Consumer<GeoPoint> known, Runnable unknown) {
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         call.reply().array(call.args().length - 2);
         for (int at = 2; at < call.args().length; at++) {
             GeoPoint point = find(set, call.args()[at]);
@@ -123,29 +110,23 @@ final class GeoCommands {
         }
     }
 
-    private void search(CommandCall call, String name) {
-        GeoSearch search = new GeoSearch(name, call.args(), read(call, GeoSearch.source(name)));
+    private static void search(CommandCall call, String name) {
+        byte[] source = call.args()[GeoSearch.source(name)];
+        GeoSearch search = new GeoSearch(name, call.args(), TypedValues.read(call, source, SortedSetValue.class));
         List<GeoArea.Found> found = search.run();
         byte[] destination = search.destination;
         if (destination == null) {
-            call.reply().array(found.size());
-            found.forEach(one -> write(call.reply(), search, one));
+            call.reply().array(found, one -> write(call.reply(), search, one));
             return;
         }
-        Database db = keyspace.db(call.client().db);
-        if (found.isEmpty()) {
-            call.changed(db.remove(destination) ? 1 : 0);
-        } else {
-            SortedSetValue stored = keyspace.values().sortedSet();
-            found.forEach(one -> stored.add(
-                    one.member().key(),
-                    search.storesDistance
-                            ? one.meters() / search.metersPerUnit
-                            : one.member().score()));
-            db.set(destination, stored);
-            call.changed(found.size());
-        }
-        call.reply().integer(found.size());
+
+        SortedSetValue stored = call.keyspace().values().sortedSet();
+        found.forEach(one -> stored.add(
+                one.member().key(),
+                search.storesDistance
+                        ? one.meters() / search.metersPerUnit
+                        : one.member().score()));
+        TypedValues.store(call, destination, stored);
     }
 
     private static void write(ReplyWriter reply, GeoSearch search, GeoArea.Found found) {

@@ -22,20 +22,13 @@ record GeoPoint(double longitude, double latitude) {
     /** Reads longitude and latitude from two arguments. */
     static GeoPoint parse(byte[][] args, int at) {
         GeoPoint point = new GeoPoint(
-                number(args[at], "value is not a valid float"), number(args[at + 1], "value is not a valid float"));
+                Arguments.floating(args[at], "ERR value is not a valid float"),
+                Arguments.floating(args[at + 1], "ERR value is not a valid float"));
         if (Math.abs(point.longitude) > MOST_LONGITUDE || Math.abs(point.latitude) > MOST_LATITUDE) {
             throw new CommandError("ERR invalid longitude,latitude pair " + DoubleText.fixed(point.longitude, 6) + ","
                     + DoubleText.fixed(point.latitude, 6));
         }
         return point;
-    }
-
-    static double number(byte[] argument, String problem) {
-        double number = DoubleText.exact(argument);
-        if (Double.isNaN(number)) {
-            throw new CommandError("ERR " + problem);
-        }
-        return number;
     }
 
     /** The middle of the cell of a score. */

@@ -2,7 +2,6 @@ package org.clusterarium.embeddednode.data.command;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ final class GeoSearch {
             size("byradius");
         }
         while (at < args.length) {
-            option(Arguments.text(args[at++]).toLowerCase(Locale.ROOT));
+            option(Arguments.lowerCase(args[at++]));
         }
         check();
     }
@@ -58,7 +57,7 @@ final class GeoSearch {
     }
 
     static double metersPer(byte[] unit) {
-        return switch (Arguments.text(unit).toLowerCase(Locale.ROOT)) {
+        return switch (Arguments.lowerCase(unit)) {
             case "m" -> 1;
             case "km" -> 1000;
             case "ft" -> 0.3048;
@@ -126,11 +125,11 @@ final class GeoSearch {
     private void size(String option) {
         by = option;
         if (option.equals("bybox")) {
-            halfWidth = GeoPoint.number(args[at++], "need numeric width") / 2;
-            halfHeight = GeoPoint.number(args[at++], "need numeric height") / 2;
+            halfWidth = Arguments.floating(args[at++], "ERR need numeric width") / 2;
+            halfHeight = Arguments.floating(args[at++], "ERR need numeric height") / 2;
             require(halfWidth >= 0 && halfHeight >= 0, "height or width cannot be negative");
         } else {
-            halfWidth = GeoPoint.number(args[at++], "need numeric radius");
+            halfWidth = Arguments.floating(args[at++], "ERR need numeric radius");
             halfHeight = halfWidth;
             require(halfWidth >= 0, "radius cannot be negative");
         }

@@ -2,62 +2,59 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
-import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
+import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
+import org.clusterarium.embeddednode.resp.Decimal;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Commands on hashes that set, get and delete fields (t_hash.c); see {@link HashCounterCommands} and {@link HashWalkCommands}. */
-public final class HashCommands {
-    private final Databases keyspace;
+/** Commands that set, get, count and delete fields of hashes (t_hash.c). Expiring fields are in {@link HashExpiryCommands}. */
+final class HashCommands {
+    private static final byte[] HSET = Arguments.bytes("HSET");
+    private static final byte[] HSETEX = Arguments.bytes("HSETEX");
+    private static final byte[] PXAT = Arguments.bytes("PXAT");
+    private static final byte[] FIELDS = Arguments.bytes("FIELDS");
+    private static final byte[] ONE = Arguments.bytes(1);
+    private static final String INFINITE = "(?i)[+-]?inf(inity)?";
 
-    public HashCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
+    private HashCommands() {}
 
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
                 command("hset", call -> set(call, false)),
                 command("hmset", call -> set(call, true)),
-                command("hsetnx", this::setnx),
-                command("hdel", this::del),
-                command("hget", this::get),
-                command("hmget", this::mget),
-                command("hlen", this::len),
-                command("hstrlen", this::strlen),
-                command("hexists", this::exists),
+                command("hsetnx", HashCommands::setnx),
+                command("hdel", call -> TypedValues.removeMembers(call, HashValue.class, HashValue::remove)),
+                command("hget", HashCommands::get),
+                command("hmget", HashCommands::mget),
+                command("hlen", call -> TypedValues.size(call, HashValue.class)),
+                command("hstrlen", HashCommands::strlen),
+                command("hexists", HashCommands::exists),
                 command("hkeys", call -> column(call, true)),
                 command("hvals", call -> column(call, false)),
-                command("hgetall", this::getall));
-    }
-
-    private @Nullable HashValue read(CommandCall call) {
-        return TypedValues.read(keyspace.db(call.client().db), call.args()[1], HashValue.class);
+                command("hgetall", HashCommands::getall),
+                command("hincrby", HashCommands::incrby),
+                command("hincrbyfloat", HashCommands::incrbyfloat));
     }
 
     /** The hash of a key to be changed, made when there is none. */
-    static HashValue toChange(Databases keyspace, CommandCall call) {
-        Database db = keyspace.db(call.client().db);
-        byte[] key = call.args()[1];
-        HashValue hash = TypedValues.find(db, key, HashValue.class);
-        if (hash == null) {
-            hash = keyspace.values().hash();
-            db.set(key, hash);
-        }
-        return hash;
+    static HashValue toChange(CommandCall call) {
+        HashValue hash = TypedValues.find(call, HashValue.class);
+        return hash == null ? TypedValues.create(call, call.args()[1], ValueFactory::hash) : hash;
     }
 
-    private void set(CommandCall call, boolean answersOk) {
+    private static void set(CommandCall call, boolean answersOk) {
         byte[][] args = call.args();
         if (args.length % 2 != 0) {
             throw CommandError.arity(answersOk ? "hmset" : "hset");
         }
-        HashValue hash = toChange(keyspace, call);
+        HashValue hash = toChange(call);
         int added = 0;
         for (int at = 2; at < args.length; at += 2) {
             added += hash.put(args[at], args[at + 1]) ? 1 : 0;
@@ -70,9 +67,9 @@ public final class HashCommands {
         }
     }
 
-    private void setnx(CommandCall call) {
+    private static void setnx(CommandCall call) {
         byte[][] args = call.args();
-        HashValue hash = toChange(keyspace, call);
+        HashValue hash = toChange(call);
         if (hash.get(args[2]) != null) {
             call.reply().integer(0);
             return;
@@ -82,53 +79,33 @@ public final class HashCommands {
         call.reply().integer(1);
     }
 
-    private void del(CommandCall call) {
-        byte[][] args = call.args();
-        Database db = keyspace.db(call.client().db);
-        HashValue hash = TypedValues.find(db, args[1], HashValue.class);
-        int deleted = 0;
-        for (int at = 2; hash != null && at < args.length; at++) {
-            deleted += hash.remove(args[at]) ? 1 : 0;
-        }
-        if (hash != null && hash.size() == 0) {
-            db.remove(args[1]);
-        }
-        call.changed(deleted);
-        call.reply().integer(deleted);
+    private static void get(CommandCall call) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
+        call.reply().bulkOrNull(hash == null ? null : hash.get(call.args()[2]));
     }
 
-    private void get(CommandCall call) {
-        HashValue hash = read(call);
-        TypedValues.bulkOrNull(call.reply(), hash == null ? null : hash.get(call.args()[2]));
-    }
-
-    private void mget(CommandCall call) {
-        HashValue hash = read(call);
+    private static void mget(CommandCall call) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
         byte[][] args = call.args();
         call.reply().array(args.length - 2);
         for (int at = 2; at < args.length; at++) {
-            TypedValues.bulkOrNull(call.reply(), hash == null ? null : hash.get(args[at]));
+            call.reply().bulkOrNull(hash == null ? null : hash.get(args[at]));
         }
     }
 
-    private void len(CommandCall call) {
-        HashValue hash = read(call);
-        call.reply().integer(hash == null ? 0 : hash.size());
-    }
-
-    private void strlen(CommandCall call) {
-        HashValue hash = read(call);
+    private static void strlen(CommandCall call) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
         byte[] value = hash == null ? null : hash.get(call.args()[2]);
         call.reply().integer(value == null ? 0 : value.length);
     }
 
-    private void exists(CommandCall call) {
-        HashValue hash = read(call);
+    private static void exists(CommandCall call) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
         call.reply().integer(hash != null && hash.get(call.args()[2]) != null ? 1 : 0);
     }
 
-    private void column(CommandCall call, boolean fields) {
-        HashValue hash = read(call);
+    private static void column(CommandCall call, boolean fields) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
         ReplyWriter reply = call.reply();
         reply.array(hash == null ? 0 : hash.size());
         if (hash != null) {
@@ -136,8 +113,8 @@ public final class HashCommands {
         }
     }
 
-    private void getall(CommandCall call) {
-        HashValue hash = read(call);
+    private static void getall(CommandCall call) {
+        HashValue hash = TypedValues.read(call, HashValue.class);
         ReplyWriter reply = call.reply();
         reply.map(hash == null ? 0 : hash.size());
         if (hash != null) {
@@ -148,13 +125,67 @@ public final class HashCommands {
         }
     }
 
-    /** Fields and values of a hash, one after the other. */
-    static List<byte[]> flat(HashValue hash) {
-        List<byte[]> flat = new ArrayList<>(2 * hash.size());
-        hash.forEachField((field, value) -> {
-            flat.add(field);
-            flat.add(value);
-        });
-        return flat;
+    private static void incrby(CommandCall call) {
+        byte[][] args = call.args();
+        long amount = Arguments.integer(args[3]);
+        byte[] old = current(call);
+        if (old != null && !Decimal.isLong(old)) {
+            throw new CommandError("ERR hash value is not an integer");
+        }
+        long sum = StringCommands.sum(old == null ? 0 : Decimal.toLong(old), amount);
+        store(call, Arguments.bytes(sum));
+        call.changed(1);
+        call.reply().integer(sum);
+    }
+
+    private static byte @Nullable [] current(CommandCall call) {
+        HashValue hash = TypedValues.find(call, HashValue.class);
+        return hash == null ? null : hash.get(call.args()[2]);
+    }
+
+    private static void incrbyfloat(CommandCall call) {
+        byte[][] args = call.args();
+        String increment = new String(args[3], StandardCharsets.ISO_8859_1);
+        if (increment.matches(INFINITE)) {
+            throw new CommandError("ERR value is NaN or Infinity");
+        }
+        BigDecimal amount = LongDouble.parse(increment);
+        BigDecimal sum = LongDouble.add(number(current(call)), amount);
+        byte[] text = Arguments.bytes(LongDouble.format(sum));
+        long expireAt = store(call, text);
+        call.changed(1);
+        if (expireAt == KeyspaceVisitor.NO_EXPIRY) {
+            call.propagateInstead(HSET, args[1], args[2], text);
+        } else {
+            call.propagateInstead(HSETEX, args[1], PXAT, Arguments.bytes(expireAt), FIELDS, ONE, args[2], text);
+        }
+        call.reply().bulk(text);
+    }
+
+    /** Stores the new number; the field keeps its expiry, which is answered. */
+    private static long store(CommandCall call, byte[] text) {
+        byte[] field = call.args()[2];
+        HashValue hash = toChange(call);
+        long expireAt = hash.expireAt(field);
+        hash.put(field, text);
+        if (expireAt != KeyspaceVisitor.NO_EXPIRY) {
+            hash.expireAt(field, expireAt);
+        }
+        return expireAt;
+    }
+
+    private static BigDecimal number(byte @Nullable [] value) {
+        if (value == null) {
+            return BigDecimal.ZERO;
+        }
+        String text = new String(value, StandardCharsets.ISO_8859_1);
+        if (text.matches(INFINITE)) {
+            throw new CommandError("ERR increment would produce NaN or Infinity");
+        }
+        try {
+            return LongDouble.parse(text);
+        } catch (CommandError e) {
+            throw new CommandError("ERR hash value is not a float");
+        }
     }
 }

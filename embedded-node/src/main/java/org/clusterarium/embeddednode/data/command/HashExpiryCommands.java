@@ -6,15 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.core.CommandCall;
+import org.clusterarium.embeddednode.core.CommandHandler;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
+import org.clusterarium.embeddednode.data.keyspace.Database;
+import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** HEXPIRE, HTTL, HPERSIST and relatives, as redis-server 8 or Valkey 9 have them (t_hash.c). */
-public final class HashExpiryCommands {
+/** Fields of hashes that expire, as Redis 8 or Valkey 9 have them (t_hash.c). Replicas and files get absolute times. */
+final class HashExpiryCommands {
+    private static final byte[] HDEL = Arguments.bytes("HDEL");
+    private static final byte[] HPEXPIREAT = Arguments.bytes("HPEXPIREAT");
+    private static final byte[] HPERSIST = Arguments.bytes("HPERSIST");
+    private static final byte[] HSETEX = Arguments.bytes("HSETEX");
+    private static final byte[] PXAT = Arguments.bytes("PXAT");
+    private static final byte[] KEEPTTL = Arguments.bytes("KEEPTTL");
+    private static final byte[] FIELDS = Arguments.bytes("FIELDS");
     private static final int FIRST_OPTION = 3;
     private static final int FIELDS_OF_READERS = 2;
     private static final int NO_FIELD = -2;
@@ -24,28 +33,31 @@ public final class HashExpiryCommands {
     private static final int DELETED = 2;
     private static final long MILLIS_PER_SECOND = 1000;
 
-    private final Databases keyspace;
     private final boolean valkey;
-    private final FieldChanges changes;
 
-    public HashExpiryCommands(Databases keyspace, ServerVersion version) {
-        this.keyspace = keyspace;
+    HashExpiryCommands(ServerVersion version) {
         this.valkey = version.isValkey();
-        this.changes = new FieldChanges(keyspace);
     }
 
-    public List<CommandSpec> specs() {
-        String prefix = valkey ? CommandList.VALKEY : "";
+    List<CommandSpec> specs() {
+
         return List.of(
-                command(prefix + "hexpire", call -> expire(call, ExpiryTime.EX, "hexpire")),
-                command(prefix + "hpexpire", call -> expire(call, ExpiryTime.PX, "hpexpire")),
-                command(prefix + "hexpireat", call -> expire(call, ExpiryTime.EXAT, "hexpireat")),
-                command(prefix + "hpexpireat", call -> expire(call, ExpiryTime.PXAT, "hpexpireat")),
-                command(prefix + "httl", call -> time(call, ExpiryTime.EX)),
-                command(prefix + "hpttl", call -> time(call, ExpiryTime.PX)),
-                command(prefix + "hexpiretime", call -> time(call, ExpiryTime.EXAT)),
-                command(prefix + "hpexpiretime", call -> time(call, ExpiryTime.PXAT)),
-                command(prefix + "hpersist", this::persist));
+                row("hexpire", call -> expire(call, ExpiryTime.EX, "hexpire")),
+                row("hpexpire", call -> expire(call, ExpiryTime.PX, "hpexpire")),
+                row("hexpireat", call -> expire(call, ExpiryTime.EXAT, "hexpireat")),
+                row("hpexpireat", call -> expire(call, ExpiryTime.PXAT, "hpexpireat")),
+                row("httl", call -> time(call, ExpiryTime.EX)),
+                row("hpttl", call -> time(call, ExpiryTime.PX)),
+                row("hexpiretime", call -> time(call, ExpiryTime.EXAT)),
+                row("hpexpiretime", call -> time(call, ExpiryTime.PXAT)),
+                row("hpersist", this::persist),
+                row("hgetex", this::getex),
+                row("hsetex", this::setex),
+                row("hgetdel", this::getdel));
+    }
+
+    private CommandSpec row(String name, CommandHandler handler) {
+        return command(valkey ? CommandList.VALKEY + name : name, handler);
     }
 
     private void expire(CommandCall call, ExpiryTime unit, String name) {
@@ -58,11 +70,11 @@ public final class HashExpiryCommands {
             int keyword = FieldArguments.keywordOfValkey(args, FIRST_OPTION);
             conditions = ExpiryConditions.of(args, FIRST_OPTION, keyword < args.length - 1 ? keyword : FIRST_OPTION);
             fields = FieldArguments.ofValkey(args, keyword, 1);
-            when = unit.ofFields(args[2], keyspace.nowMillis(), name, true);
-            hash = changes.hash(call);
+            when = unit.ofFields(args[2], call.keyspace().nowMillis(), name, true);
+            hash = TypedValues.find(call, HashValue.class);
         } else {
-            hash = changes.hash(call);
-            when = unit.ofFields(args[2], keyspace.nowMillis(), name, false);
+            hash = TypedValues.find(call, HashValue.class);
+            when = unit.ofFields(args[2], call.keyspace().nowMillis(), name, false);
             int keyword = isCondition(args[FIRST_OPTION]) ? FIRST_OPTION + 1 : FIRST_OPTION;
             conditions = ExpiryConditions.of(args, FIRST_OPTION, keyword);
             fields = FieldArguments.ofRedis(args, keyword, "ERR Parameter `numFields` should be greater than 0");
@@ -85,7 +97,7 @@ public final class HashExpiryCommands {
             hash.mayExpire();
         }
         List<byte[]> changed = new ArrayList<>();
-        boolean over = when <= keyspace.nowMillis() && !call.client().isMasterLink;
+        boolean over = when <= call.keyspace().nowMillis() && !call.client().isMasterLink;
         for (byte[] field : fields) {
             if (hash == null || hash.get(field) == null) {
                 reply.integer(NO_FIELD);
@@ -102,27 +114,34 @@ public final class HashExpiryCommands {
             }
         }
         if (hash != null && over) {
-            changes.deleted(call, hash, changed);
+            deleted(call, hash, changed);
         } else if (hash != null) {
-            changes.expire(call, hash, changed, when);
+            expiring(call, hash, changed, when);
         }
     }
 
     private void time(CommandCall call, ExpiryTime unit) {
         List<byte[]> fields = readFields(call).fields();
-        HashValue hash = TypedValues.read(keyspace.db(call.client().db), call.args()[1], HashValue.class);
+        HashValue hash = TypedValues.read(call, HashValue.class);
         call.reply().array(fields.size());
         for (byte[] field : fields) {
             boolean there = hash != null && hash.get(field) != null;
-            call.reply().integer(there && hash != null ? shown(hash.expireAt(field), unit) : NO_FIELD);
+            call.reply()
+                    .integer(
+                            there && hash != null
+                                    ? shown(
+                                            hash.expireAt(field),
+                                            unit,
+                                            call.keyspace().nowMillis())
+                                    : NO_FIELD);
         }
     }
 
-    private long shown(long expireAt, ExpiryTime unit) {
+    private long shown(long expireAt, ExpiryTime unit, long nowMillis) {
         if (expireAt == KeyspaceVisitor.NO_EXPIRY) {
             return NO_EXPIRY;
         }
-        long millis = unit.absolute() ? expireAt : Math.max(0, expireAt - keyspace.nowMillis());
+        long millis = unit.absolute() ? expireAt : Math.max(0, expireAt - nowMillis);
         long up = valkey ? MILLIS_PER_SECOND / 2 : MILLIS_PER_SECOND - 1;
         return unit.seconds() ? (millis + up) / MILLIS_PER_SECOND : millis;
     }
@@ -130,7 +149,7 @@ public final class HashExpiryCommands {
     private FieldArguments readFields(CommandCall call) {
         byte[][] args = call.args();
         if (!valkey) {
-            TypedValues.of(keyspace.db(call.client().db).peek(args[1]), HashValue.class);
+            TypedValues.of(call.db().peek(args[1]), HashValue.class);
             return FieldArguments.ofRedis(args, FIELDS_OF_READERS, FieldArguments.NOT_POSITIVE);
         }
         if (!Arguments.is(args[FIELDS_OF_READERS], "fields")
@@ -146,7 +165,7 @@ public final class HashExpiryCommands {
             throw CommandError.syntax();
         }
         FieldArguments fields = valkey ? FieldArguments.ofValkey(args, FIELDS_OF_READERS, 1) : readFields(call);
-        HashValue hash = changes.hash(call);
+        HashValue hash = TypedValues.find(call, HashValue.class);
         call.reply().array(fields.fields().size());
         List<byte[]> changed = new ArrayList<>();
         for (byte[] field : fields.fields()) {
@@ -160,7 +179,173 @@ public final class HashExpiryCommands {
             }
         }
         if (hash != null) {
-            changes.persisted(call, hash, changed);
+            persisted(call, hash, changed);
+        }
+    }
+
+    private void getex(CommandCall call) {
+        if (!valkey) {
+            TypedValues.find(call, HashValue.class); // redis-server looks at the type first, Valkey at the arguments
+        }
+        FieldOptions options = FieldOptions.ofGet(call.args(), call.keyspace().nowMillis(), valkey);
+        HashValue hash = TypedValues.find(call, HashValue.class);
+        options.readTime();
+        if (hash != null && (options.expires() || options.persist()) && !valkey) {
+            hash.mayExpire();
+        }
+        boolean over =
+                options.expires() && options.expireAt() <= call.keyspace().nowMillis();
+        List<byte[]> changed = new ArrayList<>();
+        call.reply().array(options.fields().size());
+        for (byte[] field : options.fields()) {
+            byte[] value = hash == null ? null : hash.get(field);
+            call.reply().bulkOrNull(value);
+            if (hash != null && value != null && change(hash, field, options, over)) {
+                changed.add(field);
+            }
+        }
+        if (hash != null && over) {
+            deleted(call, hash, changed);
+        } else if (hash != null && options.expires()) {
+            expiring(call, hash, changed, options.expireAt());
+        } else if (hash != null) {
+            persisted(call, hash, changed);
+        }
+    }
+
+    private static boolean change(HashValue hash, byte[] field, FieldOptions options, boolean over) {
+        if (over) {
+            return hash.remove(field);
+        }
+        if (options.expires()) {
+            hash.expireAt(field, options.expireAt());
+        }
+        return options.expires() || (options.persist() && hash.persist(field));
+    }
+
+    private void setex(CommandCall call) {
+        FieldOptions options = FieldOptions.ofSet(call.args(), call.keyspace().nowMillis(), valkey);
+        HashValue there = TypedValues.find(call, HashValue.class);
+        options.readTime();
+        if (!options.allows(there)) {
+            call.reply().integer(0);
+            return;
+        }
+        call.reply().integer(1);
+        if (there != null && options.expires() && !valkey) {
+            there.mayExpire();
+        }
+        if (options.expires() && options.expireAt() <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
+            deleteThose(call, there, options);
+            return;
+        }
+        HashValue hash = there == null ? HashCommands.toChange(call) : there;
+        List<byte[]> pairs = options.fields();
+        for (int at = 0; at < pairs.size(); at += 2) {
+            byte[] field = pairs.get(at);
+            long expireAt = options.keepTtl() ? hash.expireAt(field) : options.expireAt();
+            hash.put(field, pairs.get(at + 1));
+            if (expireAt != KeyspaceVisitor.NO_EXPIRY) {
+                hash.expireAt(field, expireAt);
+            }
+        }
+        note(call, hash);
+        call.changed(pairs.size() / 2);
+        call.propagateInstead(forOthers(call, options));
+    }
+
+    private void deleteThose(CommandCall call, @Nullable HashValue hash, FieldOptions options) {
+        List<byte[]> deleted = new ArrayList<>();
+        for (int at = 0; hash != null && at < options.fields().size(); at += 2) {
+            if (hash.remove(options.fields().get(at))) {
+                deleted.add(options.fields().get(at));
+            }
+        }
+        if (hash != null) {
+            deleted(call, hash, deleted);
+        }
+    }
+
+    /** Without conditions, which are met, and with the absolute time. */
+    private static byte[][] forOthers(CommandCall call, FieldOptions options) {
+        List<byte[]> command = new ArrayList<>(List.of(HSETEX, call.args()[1]));
+        if (options.keepTtl()) {
+            command.add(KEEPTTL);
+        } else if (options.expires()) {
+            command.add(PXAT);
+            command.add(Arguments.bytes(options.expireAt()));
+        }
+        command.add(FIELDS);
+        command.add(Arguments.bytes(options.fields().size() / 2));
+        command.addAll(options.fields());
+        return command.toArray(byte[][]::new);
+    }
+
+    private void getdel(CommandCall call) {
+        byte[][] args = call.args();
+        if (valkey && !Arguments.is(args[2], "fields")) {
+            throw CommandError.syntax();
+        }
+        if (!valkey) {
+            TypedValues.find(call, HashValue.class);
+        }
+        List<byte[]> fields = (valkey
+                        ? FieldArguments.ofValkey(args, 2, 1)
+                        : FieldArguments.ofRedis(args, 2, FieldArguments.NOT_POSITIVE))
+                .fields();
+        HashValue hash = TypedValues.find(call, HashValue.class);
+        List<byte[]> deleted = new ArrayList<>();
+        call.reply().array(fields.size());
+        for (byte[] field : fields) {
+            call.reply().bulkOrNull(hash == null ? null : hash.get(field));
+            if (hash != null && hash.remove(field)) {
+                deleted.add(field);
+            }
+        }
+        if (hash != null) {
+            deleted(call, hash, deleted);
+        }
+    }
+
+    /** These fields, maybe none, were deleted. */
+    private static void deleted(CommandCall call, HashValue hash, List<byte[]> fields) {
+        if (!fields.isEmpty()) {
+            if (hash.size() == 0) {
+                call.db().remove(call.args()[1]);
+            }
+            changed(call, hash, fields, HDEL, call.args()[1]);
+        }
+    }
+
+    /** These fields, maybe none, expire at that Unix time in milliseconds. */
+    private static void expiring(CommandCall call, HashValue hash, List<byte[]> fields, long when) {
+        if (!fields.isEmpty()) {
+            byte[] count = Arguments.bytes(fields.size());
+            changed(call, hash, fields, HPEXPIREAT, call.args()[1], Arguments.bytes(when), FIELDS, count);
+        }
+    }
+
+    /** These fields, maybe none, expire no more. */
+    private static void persisted(CommandCall call, HashValue hash, List<byte[]> fields) {
+        if (!fields.isEmpty()) {
+            changed(call, hash, fields, HPERSIST, call.args()[1], FIELDS, Arguments.bytes(fields.size()));
+        }
+    }
+
+    private static void changed(CommandCall call, HashValue hash, List<byte[]> fields, byte[]... command) {
+        note(call, hash);
+        List<byte[]> words = new ArrayList<>(List.of(command));
+        words.addAll(fields);
+        call.propagateInstead(words.toArray(byte[][]::new));
+        call.changed(fields.size());
+    }
+
+    /** Tells the database when the next field of the hash expires. */
+    private static void note(CommandCall call, HashValue hash) {
+        Database db = call.db();
+        Entry entry = db.peek(call.args()[1]);
+        if (entry != null) {
+            db.fieldsExpire(entry, hash);
         }
     }
 }

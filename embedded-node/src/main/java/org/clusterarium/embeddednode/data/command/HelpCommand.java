@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.embeddednode.core.CommandSpec;
 
-/** The HELP sub-command of a container, made from the rows of its sub-commands. */
+/** The HELP sub-command of a container, from a text or from the rows of its sub-commands. */
 public final class HelpCommand {
     private HelpCommand() {}
 
@@ -22,16 +22,19 @@ public final class HelpCommand {
         for (CommandSpec row : rows) {
             if (!row.name().equals(container)) {
                 lines.add(row.name().substring(container.length() + 1).toUpperCase(Locale.ROOT));
-                lines.add("    " + row.summary() + (row.summary().endsWith(".") ? "" : "."));
+                lines.add("    " + row.doc().summary() + (row.doc().summary().endsWith(".") ? "" : "."));
             }
         }
         lines.add("HELP");
         lines.add("    Print this help.");
-        all.add(command(container + "|help", call -> {
-            call.reply().array(lines.size());
-            lines.forEach(call.reply()::simple);
-        }));
+        all.add(of(container, String.join("\n", lines)));
         return all;
+    }
+
+    /** The HELP of a container, which answers the lines of that text. */
+    public static CommandSpec of(String container, String text) {
+        return command(
+                container + "|help", call -> call.reply().array(List.of(text.split("\n")), call.reply()::simple));
     }
 
     /** The row of a container, which does nothing itself. */

@@ -7,30 +7,22 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.GrowingStringValue;
 import org.clusterarium.embeddednode.data.keyspace.HyperLogLog;
 import org.jspecify.annotations.Nullable;
 
 /** PFADD, PFCOUNT and PFMERGE (hyperloglog.c). */
-public final class HyperLogLogCommands {
+final class HyperLogLogCommands {
 
     private final NodeEnvironment node;
-    private final Databases keyspace;
 
-    public HyperLogLogCommands(NodeEnvironment node, Databases keyspace) {
+    HyperLogLogCommands(NodeEnvironment node) {
         this.node = node;
-        this.keyspace = keyspace;
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(command("pfadd", this::add), command("pfcount", this::count), command("pfmerge", this::merge));
-    }
-
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
     }
 
     private long sparseBytes() {
@@ -56,12 +48,12 @@ public final class HyperLogLogCommands {
 
     private void store(CommandCall call, byte[] key, HyperLogLog one) {
         byte[] bytes = one.bytes();
-        db(call).put(key, new GrowingStringValue(bytes, bytes.length));
+        call.db().put(key, new GrowingStringValue(bytes, bytes.length));
     }
 
     private void add(CommandCall call) {
         byte[][] args = call.args();
-        HyperLogLog found = of(db(call).find(args[1]));
+        HyperLogLog found = of(call.db().find(args[1]));
         HyperLogLog one = found == null ? HyperLogLog.empty() : sound(found);
         int changes = found == null ? 1 : 0;
         long sparseBytes = sparseBytes();
@@ -87,7 +79,7 @@ public final class HyperLogLogCommands {
             call.reply().integer(HyperLogLog.cardinality(registers));
             return;
         }
-        HyperLogLog one = of(db(call).read(args[1]));
+        HyperLogLog one = of(call.db().read(args[1]));
         long cardinality = one == null ? 0 : one.knownCardinality();
         if (one != null && cardinality < 0) {
             cardinality = sound(one).cardinality();
@@ -103,7 +95,7 @@ public final class HyperLogLogCommands {
         byte[][] args = call.args();
         boolean dense = false;
         for (int at = 1; at < args.length; at++) {
-            HyperLogLog one = of(db(call).read(args[at]));
+            HyperLogLog one = of(call.db().read(args[at]));
             if (one != null) {
                 sound(one).raiseAll(registers);
                 dense |= one.isDense();
@@ -116,7 +108,7 @@ public final class HyperLogLogCommands {
         byte[] key = call.args()[1];
         byte[] registers = HyperLogLog.noRegisters();
         boolean dense = raiseAll(call, registers);
-        HyperLogLog found = of(db(call).find(key));
+        HyperLogLog found = of(call.db().find(key));
         HyperLogLog merged = found == null ? HyperLogLog.empty() : found;
         merged.take(registers, dense, sparseBytes());
         merged.forgetCardinality();

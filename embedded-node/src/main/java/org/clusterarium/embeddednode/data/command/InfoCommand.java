@@ -17,6 +17,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.NodeStats;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.resp.DoubleText;
 
@@ -31,24 +32,19 @@ public final class InfoCommand {
     private final MemoryReport memory;
 
     public InfoCommand(
-            NodeEnvironment node,
-            Databases keyspace,
-            NodeStats stats,
-            PubSub pubsub,
-            HostFacts host,
-            IntrospectionCommands commands) {
+            NodeEnvironment node, Databases keyspace, PubSub pubsub, HostFacts host, IntrospectionCommands commands) {
         this.commands = commands;
         this.node = node;
         this.keyspace = keyspace;
-        this.stats = stats;
+        this.stats = node.stats();
         this.memory = new MemoryReport(node, keyspace, host);
         this.common = new InfoSections(node, pubsub, host);
         this.sections = sections();
     }
 
     public List<CommandSpec> specs() {
-        List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
-                "memory", new ObjectCommands(keyspace).usageSpec(), command("memory|stats", memory::stats)));
+        List<CommandSpec> rows = new ArrayList<>(
+                HelpCommand.family("memory", ObjectCommands.usageSpec(), command("memory|stats", memory::stats)));
         rows.add(command("info", call -> call.reply().verbatim(InfoSections.text(call.args(), sections))));
         return rows;
     }
@@ -120,22 +116,20 @@ public final class InfoCommand {
 
     private void stats(StringBuilder text) {
         common.traffic(text);
-        field(text, "sync_full", stats.fullSynchronisations());
-        field(text, "sync_partial_ok", stats.partialSynchronisations());
-        field(text, "sync_partial_err", stats.refusedPartialSynchronisations());
+        common.counts(text, Count.SYNC_FULL, Count.SYNC_PARTIAL_OK, Count.SYNC_PARTIAL_ERR);
         ServerVersion version = node.config().get(Directives.ANSWER_AS);
         if (version.isNewerThanRedis7()) {
             field(text, version.isValkey() ? "expired_fields" : "expired_subkeys", keyspace.expiredFields());
         }
         field(text, "expired_keys", keyspace.expiredKeys());
         field(text, "expired_stale_perc", DoubleText.fixed(stalePercent(), 2));
-        field(text, "expired_time_cap_reached_count", stats.expireLimitsReached());
-        field(text, "expire_cycle_cpu_milliseconds", stats.expireMillis());
+        common.counts(text, Count.EXPIRED_TIME_CAP_REACHED_COUNT);
+        field(text, "expire_cycle_cpu_milliseconds", stats.get(Count.EXPIRE_CYCLE_NANOS) / 1_000_000);
         field(text, "evicted_keys", keyspace.evictedKeys());
         field(text, "keyspace_hits", keyspace.hits());
         field(text, "keyspace_misses", keyspace.misses());
         common.audience(text);
-        field(text, "unexpected_error_replies", stats.unexpectedErrors());
+        common.counts(text, Count.UNEXPECTED_ERROR_REPLIES);
         InfoSections.never(
                 text,
                 "evicted_clients total_eviction_exceeded_time current_eviction_exceeded_time latest_fork_usec total_forks");
@@ -146,7 +140,7 @@ public final class InfoCommand {
     }
 
     private static void commandStats(StringBuilder text, CommandTable table) {
-        for (Command command : table.all()) {
+        table.offeredWithSubcommands().forEach(command -> {
             if (command.calls() + command.rejected() + command.failed() > 0) {
                 double each = command.calls() == 0 ? 0 : (double) command.micros() / command.calls();
                 String values = String.format(
@@ -159,11 +153,7 @@ public final class InfoCommand {
                         command.failed());
                 field(text, "cmdstat_" + command.spec().name(), values);
             }
-            CommandTable children = command.children();
-            if (children != null) {
-                commandStats(text, children);
-            }
-        }
+        });
     }
 
     private void keyspace(StringBuilder text) {

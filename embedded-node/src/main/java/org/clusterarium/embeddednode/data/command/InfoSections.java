@@ -12,6 +12,7 @@ import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeStats;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.resp.DoubleText;
 
@@ -46,7 +47,7 @@ public final class InfoSections {
     public static String text(byte[][] args, Map<String, Consumer<StringBuilder>> sections) {
         Set<String> wanted = new TreeSet<>();
         for (int at = 1; at < args.length; at++) {
-            wanted.add(Arguments.text(args[at]).toLowerCase(Locale.ROOT));
+            wanted.add(Arguments.lowerCase(args[at]));
         }
         boolean everything = wanted.contains("all") || wanted.contains("everything");
         boolean all = wanted.isEmpty() || everything || wanted.contains("default");
@@ -152,20 +153,24 @@ public final class InfoSections {
     /** The beginning of the section {@code stats}: connections and commands. */
     public void traffic(StringBuilder text) {
         NodeStats stats = node.stats();
-        field(text, "total_connections_received", stats.connections());
-        field(text, "total_commands_processed", stats.commands());
-        field(text, "instantaneous_ops_per_sec", stats.opsPerSecond());
-        field(text, "total_net_input_bytes", stats.inputBytes() + stats.replicationInput.bytes());
-        field(text, "total_net_output_bytes", stats.outputBytes());
-        field(text, "total_net_repl_input_bytes", stats.replicationInput.bytes());
-        field(text, "total_net_repl_output_bytes", stats.replicationOutput.bytes());
-        rate(text, "input", stats.inputBytesPerSecond() + stats.replicationInput.bytesPerSecond());
-        rate(text, "output", stats.outputBytesPerSecond());
-        rate(text, "input_repl", stats.replicationInput.bytesPerSecond());
-        rate(text, "output_repl", stats.replicationOutput.bytesPerSecond());
-        field(text, "total_reads_processed", stats.reads());
-        field(text, "total_writes_processed", stats.writes());
-        field(text, "rejected_connections", stats.rejectedConnections());
+        counts(text, Count.TOTAL_CONNECTIONS_RECEIVED);
+        field(text, "total_commands_processed", stats.commands.total());
+        field(text, "instantaneous_ops_per_sec", stats.commands.perSecond());
+        field(text, "total_net_input_bytes", stats.input.total() + stats.replicationInput.total());
+        field(text, "total_net_output_bytes", stats.output.total());
+        field(text, "total_net_repl_input_bytes", stats.replicationInput.total());
+        field(text, "total_net_repl_output_bytes", stats.replicationOutput.total());
+        rate(text, "input", stats.input.perSecond() + stats.replicationInput.perSecond());
+        rate(text, "output", stats.output.perSecond());
+        rate(text, "input_repl", stats.replicationInput.perSecond());
+        rate(text, "output_repl", stats.replicationOutput.perSecond());
+        counts(text, Count.TOTAL_READS_PROCESSED, Count.TOTAL_WRITES_PROCESSED, Count.REJECTED_CONNECTIONS);
+    }
+
+    void counts(StringBuilder text, Count... counts) {
+        for (Count count : counts) {
+            field(text, count.name().toLowerCase(Locale.ROOT), node.stats().get(count));
+        }
     }
 
     private static void rate(StringBuilder text, String name, long bytesPerSecond) {
@@ -177,7 +182,7 @@ public final class InfoSections {
         field(text, "pubsub_channels", pubsub.channelCount());
         field(text, "pubsub_patterns", pubsub.patternCount());
         field(text, "pubsubshard_channels", pubsub.shardedChannelCount());
-        field(text, "total_error_replies", node.stats().errors());
+        counts(text, Count.TOTAL_ERROR_REPLIES);
     }
 
     /** The section {@code cpu}. */

@@ -6,12 +6,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
 /** COMMAND: the command table about itself (commandCommand, server.c). */
@@ -31,7 +29,7 @@ public final class IntrospectionCommands {
     }
 
     public List<CommandSpec> specs() {
-        CommandSpec container = command("command", call -> describeAll(call.reply(), table().all()));
+        CommandSpec container = command("command", this::describeAll);
         return HelpCommand.family(
                 "command",
                 container,
@@ -53,7 +51,7 @@ public final class IntrospectionCommands {
     private void info(CommandCall call) {
         byte[][] args = call.args();
         if (args.length == 2) {
-            describeAll(call.reply(), table().all());
+            describeAll(call);
             return;
         }
         call.reply().array(args.length - 2);
@@ -67,9 +65,8 @@ public final class IntrospectionCommands {
         }
     }
 
-    private static void describeAll(ReplyWriter reply, Collection<Command> commands) {
-        reply.array(commands.size());
-        commands.forEach(command -> CommandDescription.describe(reply, command));
+    private void describeAll(CommandCall call) {
+        call.reply().array(table().all(), command -> CommandDescription.describe(call.reply(), command));
     }
 
     private void docs(CommandCall call) {
@@ -94,31 +91,17 @@ public final class IntrospectionCommands {
         } else if (args.length != 2) {
             throw CommandError.syntax();
         }
-        List<String> names = new ArrayList<>();
-        collect(table(), wanted, names);
-        call.reply().set(names.size());
-        names.forEach(call.reply()::bulk);
-    }
-
-    private static void collect(CommandTable rows, Predicate<Command> wanted, List<String> names) {
-        for (Command command : rows.all()) {
-            if (wanted.test(command)) {
-                names.add(command.spec().name());
-            }
-            CommandTable children = command.children();
-            if (children != null) {
-                collect(children, wanted, names);
-            }
-        }
+        List<Command> found = table().offeredWithSubcommands().filter(wanted).toList();
+        call.reply().set(found, command -> call.reply().bulk(command.spec().name()));
     }
 
     private static Predicate<Command> filter(byte[] by, byte[] value) {
         if (Arguments.is(by, "pattern")) {
-            Glob pattern = new Glob(Arguments.bytes(Arguments.text(value).toLowerCase(Locale.ROOT)));
+            Glob pattern = new Glob(Arguments.bytes(Arguments.lowerCase(value)));
             return command -> pattern.matches(Arguments.bytes(command.spec().name()));
         }
         if (Arguments.is(by, "aclcat")) {
-            String category = "@" + Arguments.text(value).toLowerCase(Locale.ROOT);
+            String category = "@" + Arguments.lowerCase(value);
             return command -> AclCategories.of(command.spec()).contains(category);
         }
         if (Arguments.is(by, "module")) {
@@ -129,11 +112,7 @@ public final class IntrospectionCommands {
 
     private void keys(CommandCall call, boolean withFlags) {
         byte[][] inner = Arrays.copyOfRange(call.args(), 2, call.args().length);
-        Command command = table().find(inner[0]);
-        CommandTable children = command == null ? null : command.children();
-        if (children != null && inner.length > 1) {
-            command = children.find(inner[1]);
-        }
+        Command command = table().ofCall(inner);
         if (command == null || command.isNotOffered) {
             throw new CommandError("ERR Invalid command specified");
         }
@@ -154,7 +133,7 @@ public final class IntrospectionCommands {
             }
             call.reply().bulk(keys.get(at));
             if (withFlags) {
-                CommandDescription.words(call.reply(), KeyAccess.flags(command, inner, at), ReplyWriter::simple);
+                call.reply().set(KeyAccess.flags(command, inner, at), call.reply()::simple);
             }
         }
     }

@@ -16,16 +16,16 @@ import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 
 /** Commands on keys of any type (db.c). */
-public final class KeyCommands {
+final class KeyCommands {
     private final NodeEnvironment node;
     private final Databases keyspace;
 
-    public KeyCommands(NodeEnvironment node, Databases keyspace) {
+    KeyCommands(NodeEnvironment node, Databases keyspace) {
         this.node = node;
         this.keyspace = keyspace;
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(
                 command("del", this::del),
                 command("unlink", this::del),
@@ -38,16 +38,12 @@ public final class KeyCommands {
                 command("move", this::move));
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
     private void del(CommandCall call) {
         byte[][] args = call.args();
         int deleted = 0;
         for (int at = 1; at < args.length; at++) {
-            if (db(call).remove(args[at])) {
-                db(call).event(EventClass.GENERIC, "del", args[at]);
+            if (call.db().remove(args[at])) {
+                call.db().event(EventClass.GENERIC, "del", args[at]);
                 deleted++;
             }
         }
@@ -59,21 +55,21 @@ public final class KeyCommands {
         byte[][] args = call.args();
         int found = 0;
         for (int at = 1; at < args.length; at++) {
-            Entry entry = touch ? db(call).find(args[at]) : db(call).peek(args[at]);
+            Entry entry = touch ? call.db().find(args[at]) : call.db().peek(args[at]);
             found += entry != null ? 1 : 0;
         }
         call.reply().integer(found);
     }
 
     private void type(CommandCall call) {
-        Entry entry = db(call).peek(call.args()[1]);
+        Entry entry = call.db().peek(call.args()[1]);
         call.reply().simple(entry == null ? "none" : entry.value().type().wireName());
     }
 
     private void rename(CommandCall call, boolean onlyNew) {
         byte[] from = call.args()[1];
         byte[] to = call.args()[2];
-        Database db = db(call);
+        Database db = call.db();
         Entry source = db.find(from);
         if (source == null) {
             throw new CommandError("ERR no such key");
@@ -108,7 +104,7 @@ public final class KeyCommands {
 
     private void copy(CommandCall call) {
         byte[][] args = call.args();
-        Database target = db(call);
+        Database target = call.db();
         boolean replace = false;
         for (int at = 3; at < args.length; at++) {
             if (Arguments.is(args[at], "replace")) {
@@ -120,7 +116,7 @@ public final class KeyCommands {
                 throw CommandError.syntax();
             }
         }
-        Database source = db(call);
+        Database source = call.db();
         if (source == target && Arrays.equals(args[1], args[2])) {
             throw new CommandError("ERR source and destination objects are the same");
         }
@@ -150,7 +146,7 @@ public final class KeyCommands {
         if (node.config().get(Directives.CLUSTER_ENABLED)) {
             throw new CommandError("ERR MOVE is not allowed in cluster mode");
         }
-        Database source = db(call);
+        Database source = call.db();
         Database target = otherDatabase(call.args()[2]);
         if (source == target) {
             throw new CommandError("ERR source and destination objects are the same");

@@ -56,12 +56,13 @@ record KeySpecification(
             reply.field("notes", notes);
         }
         reply.bulk("flags");
-        reply.set(flags.size());
-        flags.forEach(reply::simple);
-        writeBegin(reply, begin == null ? Integer.toString(row.firstKey()) : begin);
+        reply.set(flags, reply::simple);
+        writeBegin(reply, begin == null ? Integer.toString(row.keys().first()) : begin);
         if (begin == null) {
-            int last = row.lastKey() < 0 ? row.lastKey() : row.lastKey() - row.firstKey();
-            writeFind(reply, last + "," + row.keyStep() + ",0");
+            int last = row.keys().last() < 0
+                    ? row.keys().last()
+                    : row.keys().last() - row.keys().first();
+            writeFind(reply, last + "," + row.keys().step() + ",0");
         } else {
             writeFind(reply, find);
         }

@@ -94,7 +94,7 @@ final class KeySpecifications {
 
     /** None for a command without keys; the worst that its flags allow for one that redis-server does not have. */
     static List<KeySpecification> of(CommandSpec row) {
-        if (row.firstKey() == 0 && row.keys().finder() == null) {
+        if (row.keys().first() == 0 && row.keys().finder() == null) {
             return List.of();
         }
         List<KeySpecification> known = BY_NAME.get(row.name());

@@ -6,76 +6,51 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
+import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.data.keyspace.Database;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
-import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** Commands on a database as a whole (db.c). */
-public final class KeyspaceCommands {
-    private static final int EMPTY_PLACES_PER_KEY = 10;
+/** Commands on databases as a whole (db.c). */
+final class KeyspaceCommands {
     private static final int RANDOM_TRIES = 100;
 
     private final Databases keyspace;
+    private final NodeEnvironment node;
     private final NodeRandom random;
 
-    public KeyspaceCommands(Databases keyspace, NodeRandom random) {
+    KeyspaceCommands(NodeEnvironment node, Databases keyspace) {
         this.keyspace = keyspace;
-        this.random = random;
+        this.node = node;
+        this.random = node.random().fork();
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(
                 command("keys", this::keys),
-                command("scan", this::scan),
-                command("dbsize", call -> call.reply().integer(db(call).size())),
+                command("dbsize", call -> call.reply().integer(call.db().size())),
                 command("randomkey", this::randomkey),
                 command("flushall", call -> flush(call, true)),
-                command("flushdb", call -> flush(call, false)));
-    }
-
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
+                command("flushdb", call -> flush(call, false)),
+                command("select", this::select),
+                command("swapdb", this::swap));
     }
 
     private void keys(CommandCall call) {
         Glob pattern = new Glob(call.args()[1]);
-        Database db = db(call);
+        Database db = call.db();
         List<byte[]> found = new ArrayList<>();
         db.forEach(entry -> {
             if (!db.isExpired(entry) && (pattern.matchesAll() || pattern.matches(entry.key()))) {
                 found.add(entry.key());
             }
         });
-        bulks(call.reply(), found);
-    }
-
-    private static void bulks(ReplyWriter reply, List<byte[]> keys) {
-        reply.array(keys.size());
-        keys.forEach(reply::bulk);
-    }
-
-    private void scan(CommandCall call) {
-        ScanOptions options = ScanOptions.of(call.args(), 1, true);
-        Database db = db(call);
-        List<byte[]> visited = new ArrayList<>();
-        long cursor = options.cursor;
-        int places = (int) Math.min(Integer.MAX_VALUE, (long) options.count * EMPTY_PLACES_PER_KEY);
-        do {
-            cursor = db.scan(cursor, entry -> visited.add(entry.key()));
-        } while (cursor != 0 && --places > 0 && visited.size() < options.count);
-        visited.removeIf(key -> {
-            Entry entry = db.peek(key);
-            return entry == null || !options.wants(entry);
-        });
-        call.reply().array(2);
-        call.reply().bulk(Long.toUnsignedString(cursor));
-        bulks(call.reply(), visited);
+        call.reply().array(found, call.reply()::bulk);
     }
 
     private void randomkey(CommandCall call) {
-        Database db = db(call);
+        Database db = call.db();
         for (int tries = 0; tries < RANDOM_TRIES; tries++) {
             Entry entry = db.random(random::nextInt);
             if (entry == null) {
@@ -98,9 +73,43 @@ public final class KeyspaceCommands {
         if (all) {
             keyspace.flushAll();
         } else {
-            db(call).clear();
+            call.db().clear();
         }
         call.changed(1);
         call.reply().ok();
+    }
+
+    private void select(CommandCall call) {
+        int db = Arguments.database(call.args()[1]);
+        if (node.cluster() != null && db != 0) {
+            throw new CommandError("ERR SELECT is not allowed in cluster mode");
+        }
+        if (db < 0 || db >= keyspace.databases()) {
+            throw new CommandError("ERR DB index is out of range");
+        }
+        call.client().db = db;
+        call.reply().ok();
+    }
+
+    private void swap(CommandCall call) {
+        if (node.cluster() != null) {
+            throw new CommandError("ERR SWAPDB is not allowed in cluster mode");
+        }
+        int first = number(call.args()[1], "first");
+        int second = number(call.args()[2], "second");
+        if (first < 0 || first >= keyspace.databases() || second < 0 || second >= keyspace.databases()) {
+            throw new CommandError("ERR DB index is out of range");
+        }
+        keyspace.swap(first, second);
+        call.changed(1);
+        call.reply().ok();
+    }
+
+    private static int number(byte[] argument, String which) {
+        try {
+            return Arguments.database(argument);
+        } catch (CommandError e) {
+            throw new CommandError("ERR invalid " + which + " DB index");
+        }
     }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -102,7 +101,7 @@ public final class LatencyMonitor {
 
     private static List<String> names(CommandCall call) {
         return Arrays.stream(call.args(), 2, call.args().length)
-                .map(name -> Arguments.text(name).toLowerCase(Locale.ROOT))
+                .map(name -> Arguments.lowerCase(name))
                 .toList();
     }
 
@@ -121,7 +120,7 @@ public final class LatencyMonitor {
 
     private static void histograms(CommandCall call, CommandTable table) {
         List<String> names = names(call);
-        Map<String, LatencyHistogram> wanted = measured(table, new TreeMap<>());
+        Map<String, LatencyHistogram> wanted = measured(table);
         wanted.keySet()
                 .removeIf(
                         name -> !names.isEmpty() && !names.contains(name) && !names.contains(name.split("\\|", -1)[0]));
@@ -132,16 +131,13 @@ public final class LatencyMonitor {
         });
     }
 
-    private static Map<String, LatencyHistogram> measured(CommandTable table, Map<String, LatencyHistogram> found) {
-        for (Command command : table.all()) {
+    private static Map<String, LatencyHistogram> measured(CommandTable table) {
+        Map<String, LatencyHistogram> found = new TreeMap<>();
+        table.offeredWithSubcommands().forEach(command -> {
             if (command.latencies != null) {
                 found.put(command.spec().name(), command.latencies);
             }
-            CommandTable children = command.children();
-            if (children != null) {
-                measured(children, found);
-            }
-        }
+        });
         return found;
     }
 
@@ -155,7 +151,7 @@ public final class LatencyMonitor {
         if (percents.isEmpty() || !node.config().get(Directives.LATENCY_TRACKING)) {
             return;
         }
-        measured(table, new TreeMap<>())
+        measured(table)
                 .forEach((name, histogram) -> InfoSections.field(
                         text,
                         "latency_percentiles_usec_" + name,

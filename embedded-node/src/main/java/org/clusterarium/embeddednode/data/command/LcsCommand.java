@@ -7,24 +7,19 @@ import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
 /** LCS: what two strings have in common, in order (lcsCommand, t_string.c). */
-public final class LcsCommand {
+final class LcsCommand {
     private static final int CELL_BYTES = 4;
 
-    private final Databases keyspace;
+    private LcsCommand() {}
 
-    public LcsCommand(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
-        return List.of(command("lcs", this::lcs));
+    static List<CommandSpec> specs() {
+        return List.of(command("lcs", LcsCommand::lcs));
     }
 
     /** What is wanted besides the common string itself. */
@@ -57,8 +52,8 @@ public final class LcsCommand {
     /** Equal pieces of both strings that begin there. */
     private record Match(int first, int second, int length) {}
 
-    private void lcs(CommandCall call) {
-        Database db = keyspace.db(call.client().db);
+    private static void lcs(CommandCall call) {
+        Database db = call.db();
         Entry first = db.read(call.args()[1]);
         Entry second = db.read(call.args()[2]);
         byte[] a = text(first);

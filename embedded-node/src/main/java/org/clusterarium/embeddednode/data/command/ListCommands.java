@@ -2,126 +2,55 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.ListValue;
-import org.clusterarium.embeddednode.resp.ReplyWriter;
-import org.jspecify.annotations.Nullable;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
-/** Commands on one list that never wait (t_list.c). */
-public final class ListCommands {
-    private final Databases keyspace;
+/** Commands on one list (t_list.c). The pops are in {@link PopCommands}. */
+final class ListCommands {
 
-    public ListCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
+    private ListCommands() {}
 
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
                 command("lpush", call -> push(call, true, false)),
                 command("rpush", call -> push(call, false, false)),
                 command("lpushx", call -> push(call, true, true)),
                 command("rpushx", call -> push(call, false, true)),
-                command("lpop", call -> pop(call, "lpop", true)),
-                command("rpop", call -> pop(call, "rpop", false)),
-                command("llen", this::len),
-                command("lindex", this::index),
-                command("lrange", this::range),
-                command("lset", this::set),
-                command("linsert", this::insert),
-                command("lrem", this::rem),
-                command("ltrim", this::trim));
+                command("llen", call -> TypedValues.size(call, ListValue.class)),
+                command("lindex", ListCommands::index),
+                command("lrange", ListCommands::range),
+                command("lset", ListCommands::set),
+                command("linsert", ListCommands::insert),
+                command("lrem", ListCommands::rem),
+                command("ltrim", ListCommands::trim),
+                command("lpos", ListCommands::pos));
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
-    private @Nullable ListValue find(CommandCall call) {
-        return TypedValues.find(db(call), call.args()[1], ListValue.class);
-    }
-
-    private @Nullable ListValue read(CommandCall call) {
-        return TypedValues.read(db(call), call.args()[1], ListValue.class);
-    }
-
-    private void push(CommandCall call, boolean left, boolean onlyExisting) {
+    private static void push(CommandCall call, boolean left, boolean onlyExisting) {
         byte[][] args = call.args();
-        ListValue list = find(call);
+        ListValue list = TypedValues.find(call, ListValue.class);
         if (list == null && onlyExisting) {
             call.reply().integer(0);
             return;
         }
         if (list == null) {
-            list = keyspace.values().list();
-            db(call).set(args[1], list);
+            list = TypedValues.create(call, args[1], ValueFactory::list);
         }
         for (int at = 2; at < args.length; at++) {
-            ListEnds.add(list, args[at], left);
+            list.push(args[at], left);
         }
         call.changed(args.length - 2);
         call.reply().integer(list.size());
     }
 
-    private void pop(CommandCall call, String name, boolean left) {
-        byte[][] args = call.args();
-        if (args.length > 3) {
-            throw CommandError.arity(name);
-        }
-        boolean counted = args.length == 3;
-        long count = counted ? positive(args[2]) : 1;
-        ListValue list = find(call);
-        ReplyWriter reply = call.reply();
-        if (list == null && counted) {
-            reply.nullArray();
-        } else if (list == null) {
-            reply.nullBulk();
-        } else if (!counted) {
-            reply.bulk(ListEnds.remove(list, left));
-            removed(call, list, 1);
-        } else {
-            int most = (int) Math.min(count, list.size());
-            reply.array(most);
-            for (int rest = most; rest > 0; rest--) {
-                reply.bulk(ListEnds.remove(list, left));
-            }
-            removed(call, list, most);
-        }
-    }
-
-    /** A number from 0 on. */
-    static long positive(byte[] argument) {
-        long count;
-        try {
-            count = Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw new CommandError("ERR value is out of range, must be positive");
-        }
-        if (count < 0) {
-            throw new CommandError("ERR value is out of range, must be positive");
-        }
-        return count;
-    }
-
-    private void removed(CommandCall call, ListValue list, int count) {
-        call.changed(count);
-        if (list.size() == 0) {
-            db(call).remove(call.args()[1]);
-        }
-    }
-
-    private void len(CommandCall call) {
-        ListValue list = read(call);
-        call.reply().integer(list == null ? 0 : list.size());
-    }
-
-    private void index(CommandCall call) {
-        ListValue list = read(call);
+    private static void index(CommandCall call) {
+        ListValue list = TypedValues.read(call, ListValue.class);
         if (list == null) {
             call.reply().nullBulk();
             return;
@@ -135,10 +64,10 @@ public final class ListCommands {
         }
     }
 
-    private void range(CommandCall call) {
+    private static void range(CommandCall call) {
         long from = Arguments.integer(call.args()[2]);
         long to = Arguments.integer(call.args()[3]);
-        ListValue list = read(call);
+        ListValue list = TypedValues.read(call, ListValue.class);
         int size = list == null ? 0 : list.size();
         int first = first(from, size);
         int end = end(to, size);
@@ -156,8 +85,8 @@ public final class ListCommands {
         return (int) Math.max(0, Math.min(size, (to < 0 ? size + to : Math.min(to, size)) + 1));
     }
 
-    private void set(CommandCall call) {
-        ListValue list = find(call);
+    private static void set(CommandCall call) {
+        ListValue list = TypedValues.find(call, ListValue.class);
         if (list == null) {
             throw new CommandError("ERR no such key");
         }
@@ -171,13 +100,10 @@ public final class ListCommands {
         call.reply().ok();
     }
 
-    private void insert(CommandCall call) {
+    private static void insert(CommandCall call) {
         byte[][] args = call.args();
-        boolean after = Arguments.is(args[2], "after");
-        if (!after && !Arguments.is(args[2], "before")) {
-            throw CommandError.syntax();
-        }
-        ListValue list = find(call);
+        boolean after = Arguments.either(args[2], "after", "before");
+        ListValue list = TypedValues.find(call, ListValue.class);
         if (list == null) {
             call.reply().integer(0);
             return;
@@ -193,33 +119,102 @@ public final class ListCommands {
         call.reply().integer(-1);
     }
 
-    private void rem(CommandCall call) {
+    private static void rem(CommandCall call) {
         long count = Arguments.integer(call.args()[2]);
-        ListValue list = find(call);
+        ListValue list = TypedValues.find(call, ListValue.class);
         if (list == null) {
             call.reply().integer(0);
             return;
         }
         int most = count == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, Math.abs(count));
         int removed = list.removeEqual(call.args()[3], count == Long.MIN_VALUE ? Integer.MAX_VALUE : most, count < 0);
-        removed(call, list, removed);
+        TypedValues.removed(call, call.args()[1], list, removed);
         call.reply().integer(removed);
     }
 
-    private void trim(CommandCall call) {
+    private static void trim(CommandCall call) {
         long from = Arguments.integer(call.args()[2]);
         long to = Arguments.integer(call.args()[3]);
-        ListValue list = find(call);
+        ListValue list = TypedValues.find(call, ListValue.class);
         if (list != null) {
             int first = first(from, list.size());
             int end = end(to, list.size());
             int before = list.size();
             list.keep(first, Math.max(first, end));
-            removed(call, list, before - list.size());
+            TypedValues.removed(call, call.args()[1], list, before - list.size());
             if (before == list.size()) {
-                db(call).event(EventClass.LIST, "ltrim", call.args()[1]);
+                call.db().event(EventClass.LIST, "ltrim", call.args()[1]);
             }
         }
         call.reply().ok();
+    }
+
+    private static void pos(CommandCall call) {
+        byte[][] args = call.args();
+        long rank = 1;
+        long count = -1;
+        long longest = 0;
+        for (int at = 3; at < args.length; at += 2) {
+            boolean hasValue = at + 1 < args.length;
+            if (hasValue && Arguments.is(args[at], "rank")) {
+                rank = rank(args[at + 1]);
+            } else if (hasValue && Arguments.is(args[at], "count")) {
+                count = Arguments.atLeast(args[at + 1], 0, "ERR COUNT can't be negative");
+            } else if (hasValue && Arguments.is(args[at], "maxlen")) {
+                longest = Arguments.atLeast(args[at + 1], 0, "ERR MAXLEN can't be negative");
+            } else {
+                throw CommandError.syntax();
+            }
+        }
+        ListValue list = TypedValues.read(call, ListValue.class);
+        List<Integer> found = list == null ? List.of() : search(list, args[2], new Search(rank, count, longest));
+        if (count >= 0) {
+            call.reply().array(found, place -> call.reply().integer(place));
+        } else if (found.isEmpty()) {
+            call.reply().nullBulk();
+        } else {
+            call.reply().integer(found.get(0));
+        }
+    }
+
+    private static long rank(byte[] argument) {
+        long rank = Arguments.integer(argument);
+        if (rank == 0) {
+            throw new CommandError("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... "
+                    + "or use negative to start from the end of the list");
+        }
+        return rank;
+    }
+
+    /**
+     * What to look for.
+     *
+     * @param rank which match is the first, negative from the end
+     * @param count most matches, 0 for all, -1 for one
+     * @param longest most elements to compare, 0 for all
+     */
+    private record Search(long rank, long count, long longest) {}
+
+    private static List<Integer> search(ListValue list, byte[] element, Search search) {
+        List<Integer> found = new ArrayList<>();
+        boolean fromEnd = search.rank() < 0;
+        long skip = search.rank() == Long.MIN_VALUE ? 0 : Math.abs(search.rank()) - 1;
+        long wanted = search.count() < 0 ? 1 : search.count();
+        long compared = search.longest() == 0 ? list.size() : Math.min(list.size(), search.longest());
+        for (int at = 0; at < compared; at++) {
+            int place = fromEnd ? list.size() - 1 - at : at;
+            if (!Arrays.equals(list.get(place), element)) {
+                continue;
+            }
+            if (skip > 0) {
+                skip--;
+                continue;
+            }
+            found.add(place);
+            if (found.size() == wanted) {
+                break;
+            }
+        }
+        return found;
     }
 }

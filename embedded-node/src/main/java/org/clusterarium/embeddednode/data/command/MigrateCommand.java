@@ -11,7 +11,6 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,16 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MigrateCommand {
     private final NodeEnvironment node;
-    private final Databases keyspace;
     private final Predicate<Client> transactions;
     private final PeerConnections connections;
     private @Nullable RunningMigrate running;
 
     /** @param transactions goes on with the transaction of a client whose MIGRATE is over; true when it waits for another one */
-    public MigrateCommand(NodeEnvironment node, Databases keyspace, Predicate<Client> transactions) {
+    public MigrateCommand(NodeEnvironment node, Predicate<Client> transactions) {
         this.node = node;
         this.transactions = transactions;
-        this.keyspace = keyspace;
         this.connections = new PeerConnections(node);
     }
 
@@ -44,7 +41,7 @@ public final class MigrateCommand {
 
     private void migrate(CommandCall call) {
         MigrateRequest request = MigrateRequest.of(call.args());
-        Database db = keyspace.db(call.client().db);
+        Database db = call.db();
         List<byte[]> existing = new ArrayList<>();
         for (byte[] key : request.keys()) {
             if (db.find(key) != null) {

@@ -1,7 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 
@@ -59,7 +58,7 @@ record MigrateRequest(
     static List<byte[]> keys(byte[][] args) {
         int word = keysWord(args);
         if (word < args.length) {
-            return new ArrayList<>(Arrays.asList(args).subList(word + 1, args.length));
+            return new ArrayList<>(Arguments.from(args, word + 1));
         }
         return List.of(args[3]);
     }

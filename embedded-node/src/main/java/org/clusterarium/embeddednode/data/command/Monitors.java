@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.clusterarium.embeddednode.config.Quoting;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandFlag;
@@ -68,29 +69,10 @@ public final class Monitors {
         for (byte[] argument : args) {
             line.append(" \"");
             for (byte letter : argument) {
-                append(line, letter & 0xff);
+                line.append(letter < 0 ? Quoting.hex(letter & 0xff) : Quoting.escaped((char) letter));
             }
             line.append('"');
         }
         return line.toString();
-    }
-
-    /** As sdscatrepr. */
-    private static void append(StringBuilder line, int letter) {
-        switch (letter) {
-            case '\\', '"' -> line.append('\\').append((char) letter);
-            case '\n' -> line.append("\\n");
-            case '\r' -> line.append("\\r");
-            case '\t' -> line.append("\\t");
-            case 7 -> line.append("\\a");
-            case '\b' -> line.append("\\b");
-            default -> {
-                if (letter >= ' ' && letter < 127) {
-                    line.append((char) letter);
-                } else {
-                    line.append(String.format(Locale.ROOT, "\\x%02x", letter));
-                }
-            }
-        }
     }
 }

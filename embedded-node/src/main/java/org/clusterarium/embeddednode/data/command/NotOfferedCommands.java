@@ -77,12 +77,9 @@ public final class NotOfferedCommands {
                         default -> CommandFlag.BLOCKING;
                     });
         }
-        return CommandSpec.named(name, -1)
-                .flags(CommandFlag.NOT_OFFERED, flags.toArray(new CommandFlag[0]))
-                .doc(group, "", "")
-                .runs(call -> {
-                    throw new CommandError(refusal(name));
-                });
+        return new CommandSpec(name, -1, flags, CommandSpec.Keys.NONE, new CommandSpec.Doc(group, "", ""), call -> {
+            throw new CommandError(refusal(name));
+        });
     }
 
     /** What a client is told. */

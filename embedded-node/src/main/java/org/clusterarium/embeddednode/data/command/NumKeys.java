@@ -1,10 +1,11 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Keys after their number: {@code numkeys key [key …]} (genericGetKeys, db.c). */
 public final class NumKeys {
@@ -29,34 +30,16 @@ public final class NumKeys {
     }
 
     private static List<byte[]> found(byte[][] args, int place) {
-        if (place >= args.length || !Decimal.isLong(args[place])) {
-            return List.of();
-        }
-        long count = Decimal.toLong(args[place]);
+        long count = place < args.length ? Arguments.integerOr(args[place], 0) : 0;
         return count < 1 || count > args.length - place - 1
                 ? List.of()
                 : Arrays.asList(args).subList(place + 1, place + 1 + (int) count);
     }
 
-    /** How many keys there are: from 1 up to the number of arguments left; anything else is an error reply. */
-    static int count(byte[][] args, int place, String errorBelowOne) {
-        return count(args, place, errorBelowOne, "ERR syntax error");
-    }
-
-    /** As {@link #count(byte[][], int, String)}, with an error of its own for more keys than arguments. */
-    static int count(byte[][] args, int place, String errorBelowOne, String errorAbove) {
-        long count;
-        try {
-            count = Arguments.integer(args[place]);
-        } catch (CommandError e) {
-            throw new CommandError(errorBelowOne);
-        }
-        if (count < 1) {
-            throw new CommandError(errorBelowOne);
-        }
-        if (count > args.length - place - 1) {
-            throw new CommandError(errorAbove);
-        }
-        return (int) count;
+    /** The keys after their number, which must be 1 or more. More keys than arguments is an error reply with that line. */
+    static List<byte[]> read(byte[][] args, int place, String tooMany) {
+        long count = Arguments.atLeast(args[place], 1, "ERR numkeys should be greater than 0");
+        refuseIf(count > args.length - place - 1, tooMany);
+        return found(args, place);
     }
 }

@@ -216,21 +216,16 @@ public final class PubSub {
         private final Map<byte[], Map<Long, Client>> byName = new TreeMap<>(Arrays::compareUnsigned);
         private final Map<Long, Set<byte[]>> byClient = new TreeMap<>();
 
-        /** False when the client had it already. */
-        boolean add(Client client, byte[] name) {
-            if (!byClient.computeIfAbsent(client.id(), id -> new TreeSet<>(Arrays::compareUnsigned))
-                    .add(name)) {
-                return false;
-            }
+        void add(Client client, byte[] name) {
+            byClient.computeIfAbsent(client.id(), id -> new TreeSet<>(Arrays::compareUnsigned))
+                    .add(name);
             byName.computeIfAbsent(name, key -> new LinkedHashMap<>()).put(client.id(), client);
-            return true;
         }
 
-        /** False when the client did not have it. */
-        boolean remove(Client client, byte[] name) {
+        void remove(Client client, byte[] name) {
             Set<byte[]> names = byClient.get(client.id());
             if (names == null || !names.remove(name)) {
-                return false;
+                return;
             }
             if (names.isEmpty()) {
                 byClient.remove(client.id());
@@ -239,7 +234,6 @@ public final class PubSub {
             if (clients != null && clients.remove(client.id()) != null && clients.isEmpty()) {
                 byName.remove(name);
             }
-            return true;
         }
 
         /** Names a client subscribed to; a copy. */

@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.command.PubSub.Kind;
 
-/** Publishing and PUBSUB, together with {@link SubscriptionCommands} (pubsub.c). */
+/** Subscribing, publishing and PUBSUB (pubsub.c). */
 public final class PubSubCommands {
     private final NodeEnvironment node;
     private final PubSub pubsub;
@@ -21,7 +21,7 @@ public final class PubSubCommands {
     }
 
     public List<CommandSpec> specs() {
-        List<CommandSpec> rows = new ArrayList<>(new SubscriptionCommands(pubsub).specs());
+        List<CommandSpec> rows = subscriptions(pubsub);
         rows.add(command("publish", call -> publish(call, false)));
         rows.add(command("spublish", call -> publish(call, true)));
         rows.addAll(HelpCommand.family(
@@ -50,8 +50,7 @@ public final class PubSubCommands {
     private void channels(CommandCall call, Kind kind) {
         byte[][] args = call.args();
         if (args.length > 3) {
-            throw new CommandError("ERR unknown subcommand or wrong number of arguments for '"
-                    + Arguments.printable(args[1], 128) + "'. Try PUBSUB HELP.");
+            throw CommandError.subcommandSyntax("pubsub", args[1]);
         }
         Glob pattern = new Glob(args.length == 3 ? args[2] : new byte[] {'*'});
         List<byte[]> chosen = new ArrayList<>();
@@ -60,8 +59,7 @@ public final class PubSubCommands {
                 chosen.add(name);
             }
         }
-        call.reply().array(chosen.size());
-        chosen.forEach(call.reply()::bulk);
+        call.reply().array(chosen, call.reply()::bulk);
     }
 
     private void counts(CommandCall call, Kind kind) {
@@ -70,6 +68,31 @@ public final class PubSubCommands {
         for (int at = 2; at < args.length; at++) {
             call.reply().bulk(args[at]);
             call.reply().integer(pubsub.of(kind).subscribers(args[at]).size());
+        }
+    }
+
+    /** SUBSCRIBE, UNSUBSCRIBE and their forms for patterns and sharded channels. A Sentinel has only these. */
+    public static List<CommandSpec> subscriptions(PubSub pubsub) {
+        List<CommandSpec> rows = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            rows.add(command(kind.subscribe, call -> subscribe(call, pubsub, kind)));
+            rows.add(command(kind.unsubscribe, call -> unsubscribe(call, pubsub, kind)));
+        }
+        return rows;
+    }
+
+    private static void subscribe(CommandCall call, PubSub pubsub, Kind kind) {
+        for (int at = 1; at < call.args().length; at++) {
+            pubsub.subscribe(call.client(), kind, call.args()[at]);
+        }
+    }
+
+    private static void unsubscribe(CommandCall call, PubSub pubsub, Kind kind) {
+        if (call.args().length == 1) {
+            pubsub.unsubscribeAll(call.client(), kind);
+        }
+        for (int at = 1; at < call.args().length; at++) {
+            pubsub.unsubscribe(call.client(), kind, call.args()[at]);
         }
     }
 }

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.command;
 import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** Members of sorted sets in replies; with scores they are flat in RESP2, pairs in RESP3. */
+/** Members of sorted sets and fields of hashes in replies. With scores or values they are flat in RESP2 and pairs in RESP3. */
 final class ScoreReplies {
     private ScoreReplies() {}
 
@@ -20,6 +20,16 @@ final class ScoreReplies {
         reply.bulk(member.key());
         if (withScores) {
             reply.floating(member.score());
+        }
+    }
+
+    static void field(ReplyWriter reply, byte[] field, byte[] value, boolean withValues) {
+        if (withValues && reply.protocol() > 2) {
+            reply.array(2);
+        }
+        reply.bulk(field);
+        if (withValues) {
+            reply.bulk(value);
         }
     }
 }

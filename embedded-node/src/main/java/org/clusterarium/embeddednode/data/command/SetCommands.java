@@ -2,146 +2,186 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
-import org.clusterarium.embeddednode.data.keyspace.Entry;
-import org.clusterarium.embeddednode.data.keyspace.StringValue;
+import org.clusterarium.embeddednode.data.keyspace.SetValue;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that store a whole string: SET and its older relatives (t_string.c). */
-public final class SetCommands {
-    private static final byte[] SET = Arguments.bytes("SET");
-    private static final byte[] PXAT = Arguments.bytes("PXAT");
-    private static final int PLAIN_SET_ARGUMENTS = 3;
+/** Commands on sets (t_set.c). Random members are in {@link RandomMemberCommands}. */
+final class SetCommands {
 
-    private final Databases keyspace;
+    private SetCommands() {}
 
-    public SetCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
-                command("set", this::set),
-                command("setnx", this::setnx),
-                command("setex", call -> setWithExpiry(call, ExpiryTime.EX, "setex")),
-                command("psetex", call -> setWithExpiry(call, ExpiryTime.PX, "psetex")),
-                command("getset", this::getset),
-                command("mset", this::mset),
-                command("msetnx", this::msetnx));
+                command("sadd", SetCommands::add),
+                command("srem", call -> TypedValues.removeMembers(call, SetValue.class, SetValue::remove)),
+                command("smove", SetCommands::move),
+                command("sismember", SetCommands::isMember),
+                command("smismember", SetCommands::areMembers),
+                command("scard", call -> TypedValues.size(call, SetValue.class)),
+                command("smembers", SetCommands::members),
+                show("sinter", SetCommands::intersection),
+                show("sunion", SetCommands::union),
+                show("sdiff", SetCommands::difference),
+                store("sinterstore", SetCommands::intersection),
+                store("sunionstore", SetCommands::union),
+                store("sdiffstore", SetCommands::difference),
+                command("sintercard", NumKeys.at(1), SetCommands::intercard));
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
-    private void set(CommandCall call) {
+    private static void add(CommandCall call) {
         byte[][] args = call.args();
-        if (args.length == PLAIN_SET_ARGUMENTS) {
-            db(call).set(args[1], new StringValue(args[2]));
-            call.changed(1);
-            call.reply().ok();
+        SetValue set = TypedValues.find(call, SetValue.class);
+        if (set == null) {
+            set = TypedValues.create(call, args[1], ValueFactory::set);
+        }
+        int added = 0;
+        for (int at = 2; at < args.length; at++) {
+            added += set.add(args[at]) ? 1 : 0;
+        }
+        call.changed(added);
+        call.reply().integer(added);
+    }
+
+    private static void move(CommandCall call) {
+        byte[][] args = call.args();
+        SetValue source = TypedValues.find(call, SetValue.class);
+        if (source == null) {
+            call.reply().integer(0);
             return;
         }
-        SetOptions options = SetOptions.ofSet(args);
-        long expireAt = options.expireAt(keyspace.nowMillis(), "set");
-        Database db = db(call);
-        Entry existing = db.find(args[1]);
-        byte[] old = options.get ? Strings.bytesOrNull(existing) : null;
-        if (existing == null ? options.onlyExisting : options.onlyNew) {
-            answer(call, options.get, old, false);
+        SetValue target = TypedValues.find(call, args[2], SetValue.class);
+        if (source == target) {
+            call.reply().integer(source.contains(args[3]) ? 1 : 0);
             return;
         }
-        store(call, options, expireAt);
-        answer(call, options.get, old, true);
-    }
-
-    private void store(CommandCall call, SetOptions options, long expireAt) {
-        byte[][] args = call.args();
-        Database db = db(call);
-        StringValue value = new StringValue(args[2]);
-        Entry entry = options.keepTtl ? db.put(args[1], value) : db.set(args[1], value);
-        call.changed(1);
-        if (expireAt >= 0) {
-            db.expireAt(entry, expireAt);
-            call.propagateInstead(SET, args[1], args[2], PXAT, Arguments.bytes(expireAt));
+        if (!source.remove(args[3])) {
+            call.reply().integer(0);
+            return;
         }
-    }
-
-    private static void answer(CommandCall call, boolean get, byte @Nullable [] old, boolean stored) {
-        if (get && old != null) {
-            call.reply().bulk(old);
-        } else if (get || !stored) {
-            call.reply().nullBulk();
+        TypedValues.removed(call, args[1], source, 1);
+        new CommandEvents(call.keyspace(), call.client().db).removed(EventClass.SET, "srem", args[1]);
+        if (target == null) {
+            target = TypedValues.create(call, args[2], ValueFactory::set);
+        }
+        if (target.add(args[3])) {
+            call.db().event(EventClass.SET, "sadd", args[2]);
         } else {
-            call.reply().ok();
+            call.keepWatchers(args[2]);
         }
-    }
-
-    private void setnx(CommandCall call) {
-        Database db = db(call);
-        boolean store = db.find(call.args()[1]) == null;
-        if (store) {
-            db.set(call.args()[1], new StringValue(call.args()[2]));
-            call.changed(1);
-        }
-        call.reply().integer(store ? 1 : 0);
-    }
-
-    private void setWithExpiry(CommandCall call, ExpiryTime unit, String name) {
-        byte[][] args = call.args();
-        long expireAt = unit.positive(args[2], keyspace.nowMillis(), name);
-        Database db = db(call);
-        db.expireAt(db.set(args[1], new StringValue(args[3])), expireAt);
-        call.changed(1);
-        call.propagateInstead(SET, args[1], args[3], PXAT, Arguments.bytes(expireAt));
-        call.reply().ok();
-    }
-
-    private void getset(CommandCall call) {
-        byte[][] args = call.args();
-        Database db = db(call);
-        byte[] old = Strings.bytesOrNull(db.read(args[1]));
-        db.set(args[1], new StringValue(args[2]));
-        call.changed(1);
-        call.propagateInstead(SET, args[1], args[2]);
-        answer(call, true, old, true);
-    }
-
-    private void mset(CommandCall call) {
-        checkPairs(call.args(), "mset");
-        store(call);
-        call.reply().ok();
-    }
-
-    private void msetnx(CommandCall call) {
-        byte[][] args = call.args();
-        checkPairs(args, "msetnx");
-        for (int at = 1; at < args.length; at += 2) {
-            if (db(call).find(args[at]) != null) {
-                call.reply().integer(0);
-                return;
-            }
-        }
-        store(call);
         call.reply().integer(1);
     }
 
-    private static void checkPairs(byte[][] args, String name) {
-        if (args.length % 2 == 0) {
-            throw CommandError.arity(name);
+    private static void isMember(CommandCall call) {
+        SetValue set = TypedValues.read(call, SetValue.class);
+        call.reply().integer(set != null && set.contains(call.args()[2]) ? 1 : 0);
+    }
+
+    private static void areMembers(CommandCall call) {
+        byte[][] args = call.args();
+        SetValue set = TypedValues.read(call, SetValue.class);
+        call.reply().array(args.length - 2);
+        for (int at = 2; at < args.length; at++) {
+            call.reply().integer(set != null && set.contains(args[at]) ? 1 : 0);
         }
     }
 
-    private void store(CommandCall call) {
-        byte[][] args = call.args();
-        db(call).expect(args, 1, 2);
-        for (int at = 1; at < args.length; at += 2) {
-            db(call).set(args[at], new StringValue(args[at + 1]));
+    private static void members(CommandCall call) {
+        SetValue set = TypedValues.read(call, SetValue.class);
+        call.reply().set(set == null ? 0 : set.size());
+        if (set != null) {
+            set.forEachMember(call.reply()::bulk);
         }
-        call.changed((args.length - 1) / 2);
+    }
+
+    private static CommandSpec show(String name, Operation operation) {
+        return command(name, call -> {
+            SetValue result = result(call, operation, Arguments.from(call.args(), 1));
+            call.reply().set(result.size());
+            result.forEachMember(call.reply()::bulk);
+        });
+    }
+
+    private static CommandSpec store(String name, Operation operation) {
+        return command(
+                name,
+                call -> TypedValues.store(
+                        call, call.args()[1], result(call, operation, Arguments.from(call.args(), 2))));
+    }
+
+    /** Union, intersection or difference. Null stands for a missing key. */
+    private interface Operation {
+        void collect(List<@Nullable SetValue> sets, SetValue result);
+    }
+
+    private static SetValue result(CommandCall call, Operation operation, List<byte[]> keys) {
+        List<@Nullable SetValue> sets = new ArrayList<>();
+        for (byte[] key : keys) {
+            sets.add(TypedValues.read(call, key, SetValue.class));
+        }
+        SetValue result = call.keyspace().values().set();
+        operation.collect(sets, result);
+        return result;
+    }
+
+    private static void union(List<@Nullable SetValue> sets, SetValue result) {
+        for (SetValue set : sets) {
+            if (set != null) {
+                set.forEachMember(result::add);
+            }
+        }
+    }
+
+    private static void difference(List<@Nullable SetValue> sets, SetValue result) {
+        SetValue first = sets.get(0);
+        if (first != null) {
+            first.forEachMember(member -> {
+                if (sets.stream().skip(1).noneMatch(other -> other != null && other.contains(member))) {
+                    result.add(member);
+                }
+            });
+        }
+    }
+
+    private static void intersection(List<@Nullable SetValue> sets, SetValue result) {
+        List<SetValue> present = new ArrayList<>();
+        for (SetValue set : sets) {
+            if (set == null) {
+                return;
+            }
+            present.add(set);
+        }
+        present.sort(Comparator.comparingInt(SetValue::size));
+        present.get(0).forEachMember(member -> {
+            if (present.stream().skip(1).allMatch(other -> other.contains(member))) {
+                result.add(member);
+            }
+        });
+    }
+
+    private static void intercard(CommandCall call) {
+        byte[][] args = call.args();
+        List<byte[]> keys = NumKeys.read(args, 1, "ERR Number of keys can't be greater than number of args");
+        long limit = limit(args, 2 + keys.size());
+        int size = result(call, SetCommands::intersection, keys).size();
+        call.reply().integer(limit == 0 ? size : Math.min(limit, size));
+    }
+
+    /** {@code LIMIT n} from that place on, 0 for none. */
+    static long limit(byte[][] args, int place) {
+        long limit = 0;
+        for (int at = place; at < args.length; at += 2) {
+            if (!Arguments.is(args[at], "limit") || at + 1 == args.length) {
+                throw CommandError.syntax();
+            }
+            limit = Arguments.atLeast(args[at + 1], 0, "ERR LIMIT can't be negative");
+        }
+        return limit;
     }
 }

@@ -52,7 +52,7 @@ final class SetOptions {
 
     /** Takes {@code EX n} and the like, of which the last counts if one is repeated; answers the position of the number. */
     private int expiryAt(byte[][] args, int at) {
-        ExpiryTime wanted = unitOf(args[at]);
+        ExpiryTime wanted = ExpiryTime.named(args[at]);
         boolean another = unit != null && !unit.equals(wanted);
         if (wanted == null || at + 1 == args.length || keepTtl || persist || another) {
             throw CommandError.syntax();
@@ -60,19 +60,6 @@ final class SetOptions {
         unit = wanted;
         expiry = args[at + 1];
         return at + 1;
-    }
-
-    private static @Nullable ExpiryTime unitOf(byte[] word) {
-        if (Arguments.is(word, "ex")) {
-            return ExpiryTime.EX;
-        }
-        if (Arguments.is(word, "px")) {
-            return ExpiryTime.PX;
-        }
-        if (Arguments.is(word, "exat")) {
-            return ExpiryTime.EXAT;
-        }
-        return Arguments.is(word, "pxat") ? ExpiryTime.PXAT : null;
     }
 
     /** Absolute Unix milliseconds, or -1 when no expiry was given. */

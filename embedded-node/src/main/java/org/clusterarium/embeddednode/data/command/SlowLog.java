@@ -12,7 +12,6 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
-import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Commands that took long, and SLOWLOG (slowlog.c). Secrets among the arguments are not kept. */
 public final class SlowLog {
@@ -85,10 +84,7 @@ public final class SlowLog {
             throw CommandError.unknownSubcommand("slowlog", args[1]);
         }
         if (args.length == 3) {
-            wanted = Decimal.isLong(args[2]) ? Decimal.toLong(args[2]) : Long.MIN_VALUE;
-            if (wanted < -1) {
-                throw new CommandError("ERR count should be greater than or equal to -1");
-            }
+            wanted = Arguments.atLeast(args[2], -1, "ERR count should be greater than or equal to -1");
         }
         int count = (int) (wanted == -1 ? entries.size() : Math.min(wanted, entries.size()));
         call.reply().array(count);

@@ -12,7 +12,6 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.ListValue;
@@ -23,16 +22,14 @@ import org.clusterarium.embeddednode.resp.DoubleText;
 import org.jspecify.annotations.Nullable;
 
 /** SORT and SORT_RO (sort.c). Letters are compared as bytes, as in the locale C. */
-public final class SortCommands {
+final class SortCommands {
     private final NodeEnvironment node;
-    private final Databases keyspace;
 
-    public SortCommands(NodeEnvironment node, Databases keyspace) {
+    SortCommands(NodeEnvironment node) {
         this.node = node;
-        this.keyspace = keyspace;
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(
                 command("sort", SortRequest::keys, call -> sort(call, false)),
                 command("sort_ro", call -> sort(call, true)));
@@ -48,7 +45,7 @@ public final class SortCommands {
 
     private void sort(CommandCall call, boolean readOnly) {
         SortRequest request = SortRequest.of(node, call, readOnly);
-        Database db = keyspace.db(call.client().db);
+        Database db = call.db();
         Entry entry = db.read(call.args()[1]);
         boolean isSet = entry != null && entry.value() instanceof SetValue;
         if (request.keepsOrder() && isSet && (request.destination != null || call.client().scriptCaller != null)) {
@@ -63,10 +60,9 @@ public final class SortCommands {
         int count = (int) Math.min(request.count < 0 ? elements.size() : request.count, elements.size() - from);
         List<byte @Nullable []> output = output(db, elements.subList(from, from + count), request);
         if (request.destination == null) {
-            call.reply().array(output.size());
-            output.forEach(value -> TypedValues.bulkOrNull(call.reply(), value));
+            call.reply().array(output, call.reply()::bulkOrNull);
         } else {
-            store(call, db, request.destination, output);
+            store(call, request.destination, output);
         }
     }
 
@@ -124,18 +120,12 @@ public final class SortCommands {
         return output;
     }
 
-    private void store(CommandCall call, Database db, byte[] destination, List<byte @Nullable []> output) {
-        ListValue list = keyspace.values().list();
+    private void store(CommandCall call, byte[] destination, List<byte @Nullable []> output) {
+        ListValue list = call.keyspace().values().list();
         for (byte[] value : output) {
             list.addLast(value == null ? new byte[0] : value);
         }
-        if (!output.isEmpty()) {
-            db.set(destination, list);
-            call.changed(output.size());
-        } else if (db.remove(destination)) {
-            call.changed(1);
-        }
-        call.reply().integer(output.size());
+        TypedValues.store(call, destination, list);
     }
 
     /** A pattern of SORT such as {@code weight_*}, {@code object_*->field} or {@code #} (lookupKeyByPattern, sort.c). */

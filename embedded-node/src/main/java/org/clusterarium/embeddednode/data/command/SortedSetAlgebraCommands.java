@@ -10,18 +10,13 @@ import java.util.function.DoubleBinaryOperator;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.ScoreCollector;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
-import org.clusterarium.embeddednode.resp.DoubleText;
 
 /** Union, intersection and difference of sorted sets and sets (zunionInterDiffGenericCommand, t_zset.c). */
-public final class SortedSetAlgebraCommands {
-    private final Databases keyspace;
+final class SortedSetAlgebraCommands {
 
-    public SortedSetAlgebraCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
+    private SortedSetAlgebraCommands() {}
 
     private enum Operation {
         UNION,
@@ -33,44 +28,37 @@ public final class SortedSetAlgebraCommands {
         }
     }
 
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         List<CommandSpec> specs = new ArrayList<>();
         for (Operation operation : Operation.values()) {
             String name = operation.command();
             specs.add(command(name, NumKeys.at(1), call -> show(call, operation)));
             specs.add(command(name + "store", NumKeys.withDestination(2), call -> store(call, operation)));
         }
-        specs.add(command("zintercard", NumKeys.at(1), this::intercard));
+        specs.add(command("zintercard", NumKeys.at(1), SortedSetAlgebraCommands::intercard));
         return specs;
     }
 
-    private void show(CommandCall call, Operation operation) {
+    private static void show(CommandCall call, Operation operation) {
         List<ScoreSource> sources = sources(call, 1, operation.command());
         AlgebraOptions options = new AlgebraOptions(operation != Operation.DIFF, true);
         options.read(call.args(), 2 + sources.size(), sources);
-        SortedSetValue result = result(operation, sources, options).toSortedSet(false);
+        SortedSetValue result = result(call, operation, sources, options).toSortedSet(false);
         ScoreReplies.open(call.reply(), result.size(), options.withScores());
         result.forEachMember(member -> ScoreReplies.member(call.reply(), member, options.withScores()));
     }
 
-    private void store(CommandCall call, Operation operation) {
+    private static void store(CommandCall call, Operation operation) {
         byte[][] args = call.args();
         List<ScoreSource> sources = sources(call, 2, operation.command() + "store");
         AlgebraOptions options = new AlgebraOptions(operation != Operation.DIFF, false);
         options.read(args, 3 + sources.size(), sources);
-        SortedSetValue result = result(operation, sources, options).toSortedSet(true);
-        Database db = keyspace.db(call.client().db);
-        if (result.size() > 0) {
-            db.set(args[1], result);
-            call.changed(1);
-        } else if (db.remove(args[1])) {
-            call.changed(1);
-        }
-        call.reply().integer(result.size());
+        TypedValues.store(
+                call, args[1], result(call, operation, sources, options).toSortedSet(true));
     }
 
     /** Sources as named by a number and keys at that place. */
-    private List<ScoreSource> sources(CommandCall call, int place, String command) {
+    private static List<ScoreSource> sources(CommandCall call, int place, String command) {
         byte[][] args = call.args();
         long keys = Arguments.integer(args[place]);
         if (keys < 1) {
@@ -79,7 +67,7 @@ public final class SortedSetAlgebraCommands {
         if (keys > args.length - place - 1) {
             throw CommandError.syntax();
         }
-        Database db = keyspace.db(call.client().db);
+        Database db = call.db();
         List<ScoreSource> sources = new ArrayList<>();
         for (int at = place + 1; at <= place + keys; at++) {
             sources.add(ScoreSource.of(place == 1 ? db.read(args[at]) : db.find(args[at])));
@@ -87,8 +75,9 @@ public final class SortedSetAlgebraCommands {
         return sources;
     }
 
-    private ScoreCollector result(Operation operation, List<ScoreSource> sources, AlgebraOptions options) {
-        ScoreCollector collected = keyspace.values().scores();
+    private static ScoreCollector result(
+            CommandCall call, Operation operation, List<ScoreSource> sources, AlgebraOptions options) {
+        ScoreCollector collected = call.keyspace().values().scores();
         if (operation == Operation.DIFF) {
             difference(sources, collected);
             return collected;
@@ -137,9 +126,9 @@ public final class SortedSetAlgebraCommands {
         });
     }
 
-    private void intercard(CommandCall call) {
+    private static void intercard(CommandCall call) {
         List<ScoreSource> sources = sources(call, 1, "zintercard");
-        long limit = SetAlgebraCommands.limit(call.args(), 2 + sources.size());
+        long limit = SetCommands.limit(call.args(), 2 + sources.size());
         sources.sort(Comparator.comparingInt(ScoreSource::size));
         long[] count = {0};
         intersection(sources, new AlgebraOptions(false, false), (member, score) -> ++count[0] != limit);
@@ -178,7 +167,7 @@ public final class SortedSetAlgebraCommands {
                 int left = args.length - at;
                 if (aggregates && left > sources.size() && Arguments.is(args[at], "weights")) {
                     for (ScoreSource source : sources) {
-                        source.weight(weight(args[++at]));
+                        source.weight(Arguments.floating(args[++at], "ERR weight value is not a float"));
                     }
                 } else if (aggregates && left > 1 && Arguments.is(args[at], "aggregate")) {
                     together = aggregate(args[++at]);
@@ -189,14 +178,6 @@ public final class SortedSetAlgebraCommands {
                 }
                 at++;
             }
-        }
-
-        private static double weight(byte[] argument) {
-            double weight = DoubleText.exact(argument);
-            if (Double.isNaN(weight)) {
-                throw new CommandError("ERR weight value is not a float");
-            }
-            return weight;
         }
 
         private static DoubleBinaryOperator aggregate(byte[] word) {

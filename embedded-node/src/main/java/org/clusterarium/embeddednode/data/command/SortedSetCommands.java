@@ -3,46 +3,44 @@ package org.clusterarium.embeddednode.data.command;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.List;
+import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Commands about single members of a sorted set, and those that count (t_zset.c). */
-public final class SortedSetCommands {
+final class SortedSetCommands {
+    private static final int NX = 1;
+    private static final int XX = 2;
+    private static final int GT = 4;
+    private static final int LT = 8;
+    private static final int CH = 16;
+    private static final int INCR = 32;
 
-    private final Databases keyspace;
+    private SortedSetCommands() {}
 
-    public SortedSetCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
-                command("zcard", this::card),
-                command("zscore", this::score),
-                command("zmscore", this::scores),
+                command("zcard", call -> TypedValues.size(call, SortedSetValue.class)),
+                command("zscore", SortedSetCommands::score),
+                command("zmscore", SortedSetCommands::scores),
                 command("zrank", call -> rank(call, false)),
                 command("zrevrank", call -> rank(call, true)),
                 command("zcount", call -> count(call, SortedSetRange.Kind.SCORE)),
                 command("zlexcount", call -> count(call, SortedSetRange.Kind.LEX)),
-                command("zrem", this::remove));
+                command(
+                        "zrem",
+                        call -> TypedValues.removeMembers(call, SortedSetValue.class, SortedSetCommands::remove)),
+                command("zadd", call -> add(call, call.args(), 0)),
+                command("zincrby", call -> add(call, call.args(), INCR)));
     }
 
-    private @Nullable SortedSetValue set(CommandCall call) {
-        return TypedValues.read(keyspace.db(call.client().db), call.args()[1], SortedSetValue.class);
-    }
-
-    private void card(CommandCall call) {
-        SortedSetValue set = set(call);
-        call.reply().integer(set == null ? 0 : set.size());
-    }
-
-    private void score(CommandCall call) {
-        SortedSetValue set = set(call);
+    private static void score(CommandCall call) {
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         scoreOf(call, set, call.args()[2]);
     }
 
@@ -55,8 +53,8 @@ public final class SortedSetCommands {
         }
     }
 
-    private void scores(CommandCall call) {
-        SortedSetValue set = set(call);
+    private static void scores(CommandCall call) {
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         byte[][] args = call.args();
         call.reply().array(args.length - 2);
         for (int at = 2; at < args.length; at++) {
@@ -64,8 +62,8 @@ public final class SortedSetCommands {
         }
     }
 
-    private void rank(CommandCall call, boolean fromEnd) {
-        SortedSetValue set = set(call);
+    private static void rank(CommandCall call, boolean fromEnd) {
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         ScoredMember found = set == null ? null : set.find(call.args()[2]);
         if (set == null || found == null) {
             call.reply().nullBulk();
@@ -75,28 +73,126 @@ public final class SortedSetCommands {
         }
     }
 
-    private void count(CommandCall call, SortedSetRange.Kind kind) {
+    private static void count(CommandCall call, SortedSetRange.Kind kind) {
         SortedSetRange range = kind.of(call.args()[2], call.args()[3]);
-        SortedSetValue set = set(call);
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         call.reply().integer(set == null ? 0 : range.in(set).count());
     }
 
-    private void remove(CommandCall call) {
-        byte[][] args = call.args();
-        Database db = keyspace.db(call.client().db);
-        SortedSetValue set = TypedValues.find(db, args[1], SortedSetValue.class);
-        int removed = 0;
-        for (int at = 2; set != null && set.size() > 0 && at < args.length; at++) {
-            ScoredMember found = set.find(args[at]);
-            if (found != null) {
-                set.remove(found);
-                removed++;
+    private static boolean remove(SortedSetValue set, byte[] member) {
+        ScoredMember found = set.find(member);
+        if (found != null) {
+            set.remove(found);
+        }
+        return found != null;
+    }
+
+    /** @param args those of ZADD; GEOADD makes them from its own */
+    static void add(CommandCall call, byte[][] args, int given) {
+        int options = given;
+        int at = 2;
+        for (int option; at < args.length && (option = option(args[at])) != 0; at++) {
+            options |= option;
+        }
+        check(options, args.length - at);
+        double[] scores = scores(args, at);
+        Database db = call.db();
+        SortedSetValue set = TypedValues.find(call, SortedSetValue.class);
+        if (set == null && (options & XX) == 0) {
+            set = TypedValues.create(call, args[1], ValueFactory::sortedSet);
+        }
+        Result result = new Result();
+        for (int pair = 0; set != null && pair < scores.length; pair++) {
+            result.put(set, args[at + 2 * pair + 1], scores[pair], options);
+        }
+        call.changed(result.added + result.updated);
+        if (result.added + result.updated > 0) {
+            db.event(EventClass.SORTED_SET, (options & INCR) == 0 ? "zadd" : "zincr", args[1]);
+        }
+        if ((options & INCR) == 0) {
+            call.reply().integer((options & CH) == 0 ? result.added : result.added + result.updated);
+        } else if (result.done) {
+            call.reply().floating(result.score);
+        } else {
+            call.reply().nullBulk();
+        }
+    }
+
+    private static int option(byte[] word) {
+        if (word.length == 2) {
+            return Arguments.is(word, "nx")
+                    ? NX
+                    : Arguments.is(word, "xx")
+                            ? XX
+                            : Arguments.is(word, "gt")
+                                    ? GT
+                                    : Arguments.is(word, "lt") ? LT : Arguments.is(word, "ch") ? CH : 0;
+        }
+        return Arguments.is(word, "incr") ? INCR : 0;
+    }
+
+    private static void check(int options, int left) {
+        if (left == 0 || left % 2 != 0) {
+            throw CommandError.syntax();
+        }
+        if ((options & (NX | XX)) == (NX | XX)) {
+            throw new CommandError("ERR XX and NX options at the same time are not compatible");
+        }
+        if (Integer.bitCount(options & (NX | GT | LT)) > 1) {
+            throw new CommandError("ERR GT, LT, and/or NX options at the same time are not compatible");
+        }
+        if ((options & INCR) != 0 && left > 2) {
+            throw new CommandError("ERR INCR option supports a single increment-element pair");
+        }
+    }
+
+    private static double[] scores(byte[][] args, int from) {
+        double[] scores = new double[(args.length - from) / 2];
+        for (int pair = 0; pair < scores.length; pair++) {
+            scores[pair] = Arguments.floating(args[from + 2 * pair], "ERR value is not a valid float");
+        }
+        return scores;
+    }
+
+    /** What became of the members of one call. */
+    private static final class Result {
+        private int added;
+        private int updated;
+        private boolean done;
+        private double score;
+
+        void put(SortedSetValue set, byte[] member, double wanted, int options) {
+            ScoredMember found = set.find(member);
+            if (found == null) {
+                if ((options & XX) == 0) {
+                    set.add(member, wanted);
+                    added++;
+                    done(wanted);
+                }
+            } else if ((options & NX) == 0) {
+                update(set, found, wanted, options);
             }
         }
-        if (set != null && set.size() == 0) {
-            db.remove(args[1]);
+
+        private void update(SortedSetValue set, ScoredMember found, double wanted, int options) {
+            double old = found.score();
+            double made = (options & INCR) == 0 ? wanted : old + wanted;
+            if (Double.isNaN(made)) {
+                throw new CommandError("ERR resulting score is not a number (NaN)");
+            }
+            if (((options & GT) != 0 && made <= old) || ((options & LT) != 0 && made >= old)) {
+                return;
+            }
+            if (made != old) {
+                set.move(found, made);
+                updated++;
+            }
+            done(made);
         }
-        call.changed(removed);
-        call.reply().integer(removed);
+
+        private void done(double made) {
+            done = true;
+            score = made;
+        }
     }
 }

@@ -6,20 +6,16 @@ import java.util.List;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
 /** ZRANGE with its older forms, ZRANGESTORE and ZREMRANGEBY… (zrangeGenericCommand and zremrangeGenericCommand, t_zset.c). */
-public final class SortedSetRangeCommands {
-    private final Databases keyspace;
+final class SortedSetRangeCommands {
 
-    public SortedSetRangeCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
+    private SortedSetRangeCommands() {}
 
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
                 show("zrange", null, null),
                 show("zrevrange", SortedSetRange.Kind.RANK, true),
@@ -27,20 +23,20 @@ public final class SortedSetRangeCommands {
                 show("zrevrangebyscore", SortedSetRange.Kind.SCORE, true),
                 show("zrangebylex", SortedSetRange.Kind.LEX, false),
                 show("zrevrangebylex", SortedSetRange.Kind.LEX, true),
-                command("zrangestore", this::store),
+                command("zrangestore", SortedSetRangeCommands::store),
                 command("zremrangebyrank", call -> remove(call, SortedSetRange.Kind.RANK)),
                 command("zremrangebyscore", call -> remove(call, SortedSetRange.Kind.SCORE)),
                 command("zremrangebylex", call -> remove(call, SortedSetRange.Kind.LEX)));
     }
 
-    private CommandSpec show(String name, SortedSetRange.@Nullable Kind kind, @Nullable Boolean descending) {
+    private static CommandSpec show(String name, SortedSetRange.@Nullable Kind kind, @Nullable Boolean descending) {
         return command(name, call -> show(call, new RangeOptions(kind, descending, true)));
     }
 
-    private void show(CommandCall call, RangeOptions options) {
+    private static void show(CommandCall call, RangeOptions options) {
         byte[][] args = call.args();
         SortedSetRange range = options.read(args, 2);
-        SortedSetValue set = TypedValues.read(keyspace.db(call.client().db), args[1], SortedSetValue.class);
+        SortedSetValue set = TypedValues.read(call, SortedSetValue.class);
         boolean withScores = options.withScores();
         RangeOptions.Walk walk = set == null ? RangeOptions.NOTHING : options.walk(range.in(set), set.size());
         ScoreReplies.open(call.reply(), walk.count(), withScores);
@@ -53,32 +49,25 @@ public final class SortedSetRangeCommands {
         }
     }
 
-    private void store(CommandCall call) {
+    private static void store(CommandCall call) {
         byte[][] args = call.args();
         RangeOptions options = new RangeOptions(null, null, false);
         SortedSetRange range = options.read(args, 3);
-        Database db = keyspace.db(call.client().db);
-        SortedSetValue set = TypedValues.read(db, args[2], SortedSetValue.class);
+        SortedSetValue set = TypedValues.read(call, args[2], SortedSetValue.class);
         RangeOptions.Walk walk = set == null ? RangeOptions.NOTHING : options.walk(range.in(set), set.size());
-        if (set == null || walk.count() == 0) {
-            if (db.remove(args[1])) {
-                call.changed(1);
-            }
-        } else {
-            SortedSetValue stored = keyspace.values().sortedSet();
+        SortedSetValue stored = call.keyspace().values().sortedSet();
+        if (set != null && walk.count() > 0) {
             stored.prepareFor(walk.count());
             set.walk(walk.from(), walk.count(), walk.descending(), member -> stored.add(member.key(), member.score()));
-            db.set(args[1], stored);
-            call.changed(1);
         }
-        call.reply().integer(walk.count());
+        TypedValues.store(call, args[1], stored);
     }
 
-    private void remove(CommandCall call, SortedSetRange.Kind kind) {
+    private static void remove(CommandCall call, SortedSetRange.Kind kind) {
         byte[][] args = call.args();
         SortedSetRange range = kind.of(args[2], args[3]);
-        Database db = keyspace.db(call.client().db);
-        SortedSetValue set = TypedValues.find(db, args[1], SortedSetValue.class);
+        Database db = call.db();
+        SortedSetValue set = TypedValues.find(call, SortedSetValue.class);
         int removed = 0;
         if (set != null) {
             SortedSetRange.Ranks ranks = range.in(set);

@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.command;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
 import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ final class StreamArguments {
             throw invalid();
         }
         return id;
+    }
+
+    /** The ids from that position to the last argument. */
+    static List<StreamId> ids(byte[][] args, int from) {
+        return Arguments.from(args, from).stream().map(StreamArguments::id).toList();
     }
 
     /** As {@link #id}, null for what is none. */

@@ -7,7 +7,6 @@ import java.util.List;
 import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.StreamConsumer;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
@@ -17,43 +16,32 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
 /** XCLAIM and XAUTOCLAIM: pending entries go over to another consumer (t_stream.c). */
-public final class StreamClaimCommands {
+final class StreamClaimCommands {
     private static final int ATTEMPTS_PER_ENTRY = 10;
     private static final long MOST_ENTRIES = Long.MAX_VALUE / 16;
     private static final long MOST_REMEMBERED = 1L << 40;
 
-    private final Databases keyspace;
+    private StreamClaimCommands() {}
 
-    public StreamClaimCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
-        return List.of(command("xclaim", this::claim), command("xautoclaim", this::autoClaim));
+    static List<CommandSpec> specs() {
+        return List.of(
+                command("xclaim", StreamClaimCommands::claim), command("xautoclaim", StreamClaimCommands::autoClaim));
     }
 
     private static long minIdle(byte[] argument, String command) {
-        return Math.max(0, integer(argument, "ERR Invalid min-idle-time argument for " + command));
+        return Math.max(0, Arguments.integer(argument, "ERR Invalid min-idle-time argument for " + command));
     }
 
-    private static long integer(byte[] argument, String error) {
-        try {
-            return Arguments.integer(argument);
-        } catch (CommandError e) {
-            throw new CommandError(error);
-        }
-    }
-
-    private void claim(CommandCall call) {
+    private static void claim(CommandCall call) {
         call.keepWatchers();
         byte[][] args = call.args();
-        StreamValue stream = StreamReplies.read(keyspace, call, args[1]);
+        StreamValue stream = TypedValues.read(call, StreamValue.class);
         StreamGroup group = StreamReplies.group(stream, args[2]);
         if (stream == null || group == null) {
             throw StreamReplies.noGroup(args[1], args[2]);
         }
         long minIdle = minIdle(args[4], "XCLAIM");
-        ClaimOptions options = ClaimOptions.of(args, keyspace.nowMillis());
+        ClaimOptions options = ClaimOptions.of(args, call.keyspace().nowMillis());
         boolean moved = options.lastId.compareTo(group.lastDelivered()) > 0;
         if (moved) {
             group.readTo(options.lastId, group.entriesRead());
@@ -112,11 +100,12 @@ public final class StreamClaimCommands {
                 return at;
             }
             if (Arguments.is(args[at], "idle") && more) {
-                deliveredMillis = nowMillis - integer(args[at + 1], "ERR Invalid IDLE option argument for XCLAIM");
+                deliveredMillis =
+                        nowMillis - Arguments.integer(args[at + 1], "ERR Invalid IDLE option argument for XCLAIM");
             } else if (Arguments.is(args[at], "time") && more) {
-                deliveredMillis = integer(args[at + 1], "ERR Invalid TIME option argument for XCLAIM");
+                deliveredMillis = Arguments.integer(args[at + 1], "ERR Invalid TIME option argument for XCLAIM");
             } else if (Arguments.is(args[at], "retrycount") && more) {
-                retryCount = integer(args[at + 1], "ERR Invalid RETRYCOUNT option argument for XCLAIM");
+                retryCount = Arguments.integer(args[at + 1], "ERR Invalid RETRYCOUNT option argument for XCLAIM");
             } else if (Arguments.is(args[at], "lastid") && more) {
                 lastId = StreamArguments.id(args[at + 1]);
             } else {
@@ -127,7 +116,7 @@ public final class StreamClaimCommands {
     }
 
     /** Claims entries one by one, and tells replicas of each. */
-    private final class Claiming {
+    private static final class Claiming {
         private final CommandCall call;
         private final StreamValue stream;
         private final StreamGroup group;
@@ -161,7 +150,7 @@ public final class StreamClaimCommands {
         }
 
         boolean isTooFresh(StreamPending pending) {
-            return minIdle > 0 && keyspace.nowMillis() - pending.deliveredMillis() < minIdle;
+            return minIdle > 0 && call.keyspace().nowMillis() - pending.deliveredMillis() < minIdle;
         }
 
         /** The entry is gone from the stream: it is not pending any longer. */
@@ -191,16 +180,16 @@ public final class StreamClaimCommands {
             byte[] name = call.args()[3];
             StreamConsumer consumer = group.consumer(name);
             if (consumer == null) {
-                consumer = group.addConsumer(name, keyspace.nowMillis());
-                keyspace.event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", call.args()[1]);
+                consumer = group.addConsumer(name, call.keyspace().nowMillis());
+                call.keyspace().event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", call.args()[1]);
                 call.changed(1);
             }
-            consumer.seen(keyspace.nowMillis());
+            consumer.seen(call.keyspace().nowMillis());
             return consumer;
         }
     }
 
-    private void autoClaim(CommandCall call) {
+    private static void autoClaim(CommandCall call) {
         call.keepWatchers();
         byte[][] args = call.args();
         long minIdle = minIdle(args[4], "XAUTOCLAIM");
@@ -216,7 +205,7 @@ public final class StreamClaimCommands {
                 throw CommandError.syntax();
             }
         }
-        StreamValue stream = StreamReplies.read(keyspace, call, args[1]);
+        StreamValue stream = TypedValues.read(call, StreamValue.class);
         StreamGroup group = StreamReplies.group(stream, args[2]);
         if (stream == null || group == null) {
             throw StreamReplies.noGroup(args[1], args[2]);
@@ -228,14 +217,14 @@ public final class StreamClaimCommands {
     }
 
     private static long count(byte[] argument) {
-        long count = integer(argument, "ERR COUNT must be > 0");
+        long count = Arguments.integer(argument, "ERR COUNT must be > 0");
         if (count < 1 || count > MOST_ENTRIES) {
             throw new CommandError("ERR COUNT must be > 0");
         }
         return count;
     }
 
-    private void claimFrom(Claiming claiming, StreamId from, long count) {
+    private static void claimFrom(Claiming claiming, StreamId from, long count) {
         ReplyWriter reply = claiming.call.reply();
         int mark = reply.length();
         List<StreamId> deleted = new ArrayList<>();
@@ -249,7 +238,7 @@ public final class StreamClaimCommands {
                 left--;
             } else if (!claiming.isTooFresh(at)) {
                 long deliveries = at.deliveries() + (claiming.justId ? 0 : 1);
-                claiming.give(at.id(), keyspace.nowMillis(), deliveries);
+                claiming.give(at.id(), claiming.call.keyspace().nowMillis(), deliveries);
                 left--;
             }
             at = next;
@@ -260,8 +249,7 @@ public final class StreamClaimCommands {
         reply.arrayAt(mark, claiming.claimed);
         reply.bulkAt(mark, (at == null ? StreamId.ZERO : at.id()).toString());
         reply.arrayAt(mark, 3);
-        reply.array(deleted.size());
-        deleted.forEach(id -> StreamReplies.id(reply, id));
+        reply.array(deleted, id -> StreamReplies.id(reply, id));
     }
 
     private static @Nullable StreamPending atOrAfter(StreamGroup group, StreamId id) {

@@ -1,46 +1,36 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.config.EventClass;
-import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
 import org.clusterarium.embeddednode.data.keyspace.StreamValue;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that add and remove entries of streams (t_stream.c). */
-public final class StreamCommands {
-    private final Databases keyspace;
-    private final NodeConfig limits;
+/** Commands that add, read and remove entries of streams (t_stream.c). */
+final class StreamCommands {
 
-    public StreamCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-        this.limits = keyspace.values().limits();
-    }
+    private StreamCommands() {}
 
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return List.of(
-                command("xadd", this::xadd),
-                command("xlen", this::xlen),
-                command("xdel", this::xdel),
-                command("xtrim", this::xtrim),
-                command("xsetid", this::xsetid));
+                command("xadd", StreamCommands::xadd),
+                command("xlen", StreamCommands::xlen),
+                command("xdel", StreamCommands::xdel),
+                command("xtrim", StreamCommands::xtrim),
+                command("xsetid", StreamCommands::xsetid),
+                command("xrange", call -> range(call, false)),
+                command("xrevrange", call -> range(call, true)));
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
-    private void xadd(CommandCall call) {
+    private static void xadd(CommandCall call) {
         byte[][] args = call.args();
-        TrimOptions options = TrimOptions.ofXadd(args, call.client().isMasterLink, limits);
+        TrimOptions options = TrimOptions.ofXadd(call);
         int words = args.length - options.end - 1;
         if (words < 2 || words % 2 == 1) {
             throw CommandError.arity("xadd");
@@ -49,24 +39,26 @@ public final class StreamCommands {
         if (given != null && given.whole() && given.id().equals(StreamId.ZERO)) {
             throw new CommandError("ERR The ID specified in XADD must be greater than 0-0");
         }
-        StreamValue stream = TypedValues.find(db(call), args[1], StreamValue.class);
+        StreamValue stream = TypedValues.find(call, StreamValue.class);
         if (stream == null && options.onlyExisting) {
             call.reply().nullBulk();
             return;
         }
-        StreamId id = newId(stream == null ? StreamId.ZERO : stream.lastId(), given);
+        StreamId id = newId(
+                stream == null ? StreamId.ZERO : stream.lastId(),
+                given,
+                call.keyspace().nowMillis());
         refuseLarge(args, options.end + 1);
         if (stream == null) {
-            stream = keyspace.values().stream();
-            db(call).set(args[1], stream);
+            stream = TypedValues.create(call, args[1], ValueFactory::stream);
         }
         stream.append(id, args, options.end + 1);
         call.changed(1);
         byte[] text = Arguments.bytes(id.toString());
         call.reply().bulk(text);
-        db(call).event(EventClass.STREAM, "xadd", args[1]);
+        call.db().event(EventClass.STREAM, "xadd", args[1]);
         if (options.isTrimming() && stream.trim(options.trim()) > 0) {
-            db(call).event(EventClass.STREAM, "xtrim", args[1]);
+            call.db().event(EventClass.STREAM, "xtrim", args[1]);
         }
         boolean exact = given != null && given.whole();
         if (!exact || options.isApproximate()) {
@@ -77,11 +69,11 @@ public final class StreamCommands {
     }
 
     /** {@code streamAppendItem}: the id that a new entry gets. */
-    private StreamId newId(StreamId last, StreamArguments.@Nullable GivenId given) {
+    private static StreamId newId(StreamId last, StreamArguments.@Nullable GivenId given, long now) {
         if (last.equals(StreamId.MAX)) {
             throw new CommandError("ERR The stream has exhausted the last possible ID, unable to add more items");
         }
-        StreamId id = given == null ? automatic(last) : given.id();
+        StreamId id = given == null ? automatic(last, now) : given.id();
         if (given != null && !given.whole() && id.millis() == last.millis()) {
             id = new StreamId(id.millis(), last.sequence() + 1);
         }
@@ -91,8 +83,7 @@ public final class StreamCommands {
         return id;
     }
 
-    private StreamId automatic(StreamId last) {
-        long now = keyspace.nowMillis();
+    private static StreamId automatic(StreamId last, long now) {
         StreamId next = last.next();
         return Long.compareUnsigned(now, last.millis()) > 0 || next == null ? new StreamId(now, 0) : next;
     }
@@ -107,31 +98,28 @@ public final class StreamCommands {
         }
     }
 
-    private void xlen(CommandCall call) {
-        StreamValue stream = TypedValues.read(db(call), call.args()[1], StreamValue.class);
+    private static void xlen(CommandCall call) {
+        StreamValue stream = TypedValues.read(call, StreamValue.class);
         call.reply().integer(stream == null ? 0 : stream.length());
     }
 
-    private void xdel(CommandCall call) {
+    private static void xdel(CommandCall call) {
         byte[][] args = call.args();
-        StreamValue stream = TypedValues.find(db(call), args[1], StreamValue.class);
+        StreamValue stream = TypedValues.find(call, StreamValue.class);
         if (stream == null) {
             call.reply().integer(0);
             return;
         }
-        List<StreamId> ids = new ArrayList<>();
-        for (byte[] argument : Arrays.asList(args).subList(2, args.length)) {
-            ids.add(StreamArguments.id(argument));
-        }
+        List<StreamId> ids = StreamArguments.ids(args, 2);
         int deleted = stream.delete(ids);
         call.changed(deleted);
         call.reply().integer(deleted);
     }
 
-    private void xtrim(CommandCall call) {
+    private static void xtrim(CommandCall call) {
         byte[][] args = call.args();
-        TrimOptions options = TrimOptions.ofXtrim(args, call.client().isMasterLink, limits);
-        StreamValue stream = TypedValues.find(db(call), args[1], StreamValue.class);
+        TrimOptions options = TrimOptions.ofXtrim(call);
+        StreamValue stream = TypedValues.find(call, StreamValue.class);
         long removed = stream == null ? 0 : stream.trim(options.trim());
         if (stream != null && removed > 0) {
             call.changed((int) Math.min(Integer.MAX_VALUE, removed));
@@ -142,7 +130,7 @@ public final class StreamCommands {
         call.reply().integer(removed);
     }
 
-    private void xsetid(CommandCall call) {
+    private static void xsetid(CommandCall call) {
         call.keepWatchers();
         byte[][] args = call.args();
         StreamId id = StreamArguments.id(args[2]);
@@ -151,24 +139,24 @@ public final class StreamCommands {
         for (int at = 3; at < args.length; at += 2) {
             if (Arguments.is(args[at], "entriesadded") && at + 1 < args.length) {
                 added = Arguments.integer(args[at + 1]);
-                refuse(added < 0, "ERR entries_added must be positive");
+                refuseIf(added < 0, "ERR entries_added must be positive");
             } else if (Arguments.is(args[at], "maxdeletedid") && at + 1 < args.length) {
                 maxDeleted = StreamArguments.id(args[at + 1]);
-                refuse(
+                refuseIf(
                         id.compareTo(maxDeleted) < 0,
                         "ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id");
             } else {
                 throw CommandError.syntax();
             }
         }
-        StreamValue stream = TypedValues.find(db(call), args[1], StreamValue.class);
+        StreamValue stream = TypedValues.find(call, StreamValue.class);
         if (stream == null) {
             throw new CommandError("ERR no such key");
         }
-        refuse(
+        refuseIf(
                 id.compareTo(stream.lastEntryId()) < 0,
                 "ERR The ID specified in XSETID is smaller than the target stream top item");
-        refuse(
+        refuseIf(
                 added >= 0 && stream.length() > added,
                 "ERR The entries_added specified in XSETID is smaller than the target stream length");
         stream.set(
@@ -179,9 +167,24 @@ public final class StreamCommands {
         call.reply().ok();
     }
 
-    private static void refuse(boolean wrong, String error) {
-        if (wrong) {
-            throw new CommandError(error);
+    private static void range(CommandCall call, boolean reverse) {
+        byte[][] args = call.args();
+        StreamId from = StreamArguments.from(args[reverse ? 3 : 2]);
+        StreamId to = StreamArguments.to(args[reverse ? 2 : 3]);
+        long count = -1;
+        for (int at = 4; at < args.length; at += 2) {
+            if (!Arguments.is(args[at], "count") || at + 1 == args.length) {
+                throw CommandError.syntax();
+            }
+            count = Math.max(0, Arguments.integer(args[at + 1]));
+        }
+        StreamValue stream = TypedValues.read(call, StreamValue.class);
+        if (stream == null) {
+            call.reply().array(0);
+        } else if (count == 0) {
+            call.reply().nullArray();
+        } else {
+            StreamReplies.entries(call.reply(), stream, from, to, Math.max(0, count), reverse);
         }
     }
 }

@@ -4,44 +4,39 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Database;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.StreamConsumer;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
+import org.clusterarium.embeddednode.data.keyspace.StreamPending;
 import org.clusterarium.embeddednode.data.keyspace.StreamValue;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
+import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** XGROUP and XACK (t_stream.c). */
-public final class StreamGroupCommands {
+/** XGROUP, XACK and XPENDING (t_stream.c). */
+final class StreamGroupCommands {
     private static final int MOST_CREATE_ARGUMENTS = 8;
 
-    private final Databases keyspace;
+    private StreamGroupCommands() {}
 
-    public StreamGroupCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
                 "xgroup",
-                command("xgroup|create", this::create),
-                command("xgroup|setid", this::setId),
-                command("xgroup|destroy", this::destroy),
-                command("xgroup|createconsumer", this::createConsumer),
-                command("xgroup|delconsumer", this::deleteConsumer)));
-        rows.add(command("xack", this::acknowledge));
+                command("xgroup|create", StreamGroupCommands::create),
+                command("xgroup|setid", StreamGroupCommands::setId),
+                command("xgroup|destroy", StreamGroupCommands::destroy),
+                command("xgroup|createconsumer", StreamGroupCommands::createConsumer),
+                command("xgroup|delconsumer", StreamGroupCommands::deleteConsumer)));
+        rows.add(command("xack", StreamGroupCommands::acknowledge));
+        rows.add(command("xpending", StreamGroupCommands::pending));
         return rows;
     }
 
-    private Database db(CommandCall call) {
-        return keyspace.db(call.client().db);
-    }
-
-    private StreamValue stream(CommandCall call) {
-        StreamValue stream = TypedValues.find(db(call), call.args()[2], StreamValue.class);
+    private static StreamValue stream(CommandCall call) {
+        StreamValue stream = TypedValues.find(call, call.args()[2], StreamValue.class);
         if (stream == null) {
             throw new CommandError("ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may "
                     + "want to use the MKSTREAM option to create an empty stream automatically.");
@@ -84,19 +79,17 @@ public final class StreamGroupCommands {
         }
     }
 
-    private void create(CommandCall call) {
+    private static void create(CommandCall call) {
         byte[][] args = call.args();
         Options options = Options.of(args, true);
-        StreamValue stream =
-                options.makeStream() ? TypedValues.find(db(call), args[2], StreamValue.class) : stream(call);
+        StreamValue stream = options.makeStream() ? TypedValues.find(call, args[2], StreamValue.class) : stream(call);
         if (args.length > MOST_CREATE_ARGUMENTS) {
             throw CommandError.subcommandSyntax("xgroup", args[1]);
         }
         boolean last = args[4].length == 1 && args[4][0] == '$';
         StreamId id = last ? lastId(stream) : StreamArguments.id(args[4]);
         if (stream == null) {
-            stream = keyspace.values().stream();
-            db(call).set(args[2], stream);
+            stream = TypedValues.create(call, args[2], ValueFactory::stream);
         } else {
             call.keepWatchers();
         }
@@ -112,7 +105,7 @@ public final class StreamGroupCommands {
         return stream == null ? StreamId.ZERO : stream.lastId();
     }
 
-    private void setId(CommandCall call) {
+    private static void setId(CommandCall call) {
         call.keepWatchers();
         byte[][] args = call.args();
         Options options = Options.of(args, false);
@@ -127,25 +120,25 @@ public final class StreamGroupCommands {
         call.reply().ok();
     }
 
-    private void destroy(CommandCall call) {
+    private static void destroy(CommandCall call) {
         call.keepWatchers();
         boolean was = stream(call).removeGroup(call.args()[3]);
         call.changed(was ? 1 : 0);
         call.reply().integer(was ? 1 : 0);
     }
 
-    private void createConsumer(CommandCall call) {
+    private static void createConsumer(CommandCall call) {
         call.keepWatchers();
         StreamGroup group = group(call, stream(call));
         boolean isNew = group.consumer(call.args()[4]) == null;
         if (isNew) {
-            group.addConsumer(call.args()[4], keyspace.nowMillis());
+            group.addConsumer(call.args()[4], call.keyspace().nowMillis());
             call.changed(1);
         }
         call.reply().integer(isNew ? 1 : 0);
     }
 
-    private void deleteConsumer(CommandCall call) {
+    private static void deleteConsumer(CommandCall call) {
         call.keepWatchers();
         StreamGroup group = group(call, stream(call));
         StreamConsumer consumer = group.consumer(call.args()[4]);
@@ -158,23 +151,112 @@ public final class StreamGroupCommands {
         call.reply().integer(pending);
     }
 
-    private void acknowledge(CommandCall call) {
+    private static void acknowledge(CommandCall call) {
         call.keepWatchers();
         byte[][] args = call.args();
-        StreamGroup group = StreamReplies.group(StreamReplies.read(keyspace, call, args[1]), args[2]);
+        StreamGroup group = StreamReplies.group(TypedValues.read(call, StreamValue.class), args[2]);
         if (group == null) {
             call.reply().integer(0);
             return;
         }
-        List<StreamId> ids = new ArrayList<>();
-        for (int at = 3; at < args.length; at++) {
-            ids.add(StreamArguments.id(args[at]));
-        }
+        List<StreamId> ids = StreamArguments.ids(args, 3);
         int acknowledged = 0;
         for (StreamId id : ids) {
             acknowledged += group.acknowledge(id) ? 1 : 0;
         }
         call.changed(acknowledged);
         call.reply().integer(acknowledged);
+    }
+
+    /** {@code [IDLE idle] start end count [consumer]}; an empty consumer array stands for none. */
+    private record Range(StreamId from, StreamId to, long count, long minIdleMillis, byte[][] consumer) {
+        static Range of(byte[][] args) {
+            int at = 3;
+            long idle = 0;
+            if (Arguments.is(args[3], "idle")) {
+                idle = Arguments.integer(args[4]);
+                if (args.length < 8) {
+                    throw CommandError.syntax();
+                }
+                at = 5;
+            }
+            long count = Math.max(0, Arguments.integer(args[at + 2]));
+            StreamId from = StreamArguments.from(args[at]);
+            StreamId to = StreamArguments.to(args[at + 1]);
+            byte[][] consumer = at + 3 < args.length ? new byte[][] {args[at + 3]} : new byte[0][];
+            return new Range(from, to, count, idle, consumer);
+        }
+    }
+
+    private static void pending(CommandCall call) {
+        byte[][] args = call.args();
+        if (args.length != 3 && (args.length < 6 || args.length > 9)) {
+            throw CommandError.syntax();
+        }
+        Range range = args.length == 3 ? null : Range.of(args);
+        StreamGroup group = StreamReplies.group(TypedValues.read(call, StreamValue.class), args[2]);
+        if (group == null) {
+            throw StreamReplies.noGroup(args[1], args[2]);
+        }
+        if (range == null) {
+            summary(call.reply(), group);
+            return;
+        }
+        NavigableMap<StreamId, StreamPending> pending = group.pending();
+        for (byte[] name : range.consumer()) {
+            StreamConsumer consumer = group.consumer(name);
+            if (consumer == null) {
+                call.reply().array(0);
+                return;
+            }
+            pending = consumer.pending();
+        }
+        list(call, pending, range);
+    }
+
+    private static void summary(ReplyWriter reply, StreamGroup group) {
+        reply.array(4);
+        reply.integer(group.pending().size());
+        if (group.pending().isEmpty()) {
+            reply.nullBulk();
+            reply.nullBulk();
+            reply.nullArray();
+            return;
+        }
+        StreamReplies.id(reply, group.pending().firstKey());
+        StreamReplies.id(reply, group.pending().lastKey());
+        int mark = reply.length();
+        int shown = 0;
+        for (StreamConsumer consumer : group.consumers()) {
+            if (!consumer.pending().isEmpty()) {
+                reply.array(2);
+                reply.bulk(consumer.name());
+                reply.bulk(Integer.toString(consumer.pending().size()));
+                shown++;
+            }
+        }
+        reply.arrayAt(mark, shown);
+    }
+
+    private static void list(CommandCall call, NavigableMap<StreamId, StreamPending> pending, Range range) {
+        ReplyWriter reply = call.reply();
+        int mark = reply.length();
+        int shown = 0;
+        for (StreamPending entry : pending.tailMap(range.from(), true).values()) {
+            if (shown == range.count() || entry.id().compareTo(range.to()) > 0) {
+                break;
+            }
+            long idle = call.keyspace().nowMillis() - entry.deliveredMillis();
+            if (range.minIdleMillis() != 0 && idle < range.minIdleMillis()) {
+                continue;
+            }
+            reply.array(4);
+            StreamReplies.id(reply, entry.id());
+            reply.bulk(entry.consumer().name());
+            reply.integer(Math.max(0, idle));
+            reply.integer(entry.deliveries());
+            shown++;
+        }
+        reply.arrayAt(mark, shown);
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.StreamConsumer;
 import org.clusterarium.embeddednode.data.keyspace.StreamEntry;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
@@ -17,32 +16,28 @@ import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** XINFO ({@code xinfoCommand}, t_stream.c). */
-public final class StreamInfoCommands {
+final class StreamInfoCommands {
     private static final long COUNT = 10;
 
-    private final Databases keyspace;
+    private StreamInfoCommands() {}
 
-    public StreamInfoCommands(Databases keyspace) {
-        this.keyspace = keyspace;
-    }
-
-    public List<CommandSpec> specs() {
+    static List<CommandSpec> specs() {
         return HelpCommand.family(
                 "xinfo",
-                command("xinfo|consumers", this::consumers),
-                command("xinfo|groups", this::groups),
-                command("xinfo|stream", this::stream));
+                command("xinfo|consumers", StreamInfoCommands::consumers),
+                command("xinfo|groups", StreamInfoCommands::groups),
+                command("xinfo|stream", StreamInfoCommands::stream));
     }
 
-    private StreamValue found(CommandCall call) {
-        StreamValue stream = StreamReplies.read(keyspace, call, call.args()[2]);
+    private static StreamValue found(CommandCall call) {
+        StreamValue stream = TypedValues.read(call, call.args()[2], StreamValue.class);
         if (stream == null) {
             throw new CommandError("ERR no such key");
         }
         return stream;
     }
 
-    private void consumers(CommandCall call) {
+    private static void consumers(CommandCall call) {
         byte[][] args = call.args();
         StreamGroup group = found(call).group(args[3]);
         if (group == null) {
@@ -54,11 +49,11 @@ public final class StreamInfoCommands {
             reply.map(3);
             reply.field("name", consumer.name());
             reply.field("pending", consumer.pending().size());
-            reply.field("idle", Math.max(0, keyspace.nowMillis() - consumer.seenMillis()));
+            reply.field("idle", Math.max(0, call.keyspace().nowMillis() - consumer.seenMillis()));
         }
     }
 
-    private void groups(CommandCall call) {
+    private static void groups(CommandCall call) {
         StreamValue stream = found(call);
         ReplyWriter reply = call.reply();
         reply.array(stream.groups().size());
@@ -93,7 +88,7 @@ public final class StreamInfoCommands {
         }
     }
 
-    private void stream(CommandCall call) {
+    private static void stream(CommandCall call) {
         byte[][] args = call.args();
         StreamValue stream = found(call);
         boolean full = args.length > 3;
@@ -111,8 +106,7 @@ public final class StreamInfoCommands {
             reply.bulk("entries");
             StreamReplies.entries(reply, stream, StreamId.ZERO, StreamId.MAX, count, false);
             reply.bulk("groups");
-            reply.array(stream.groups().size());
-            stream.groups().forEach(group -> full(reply, stream, group, count));
+            reply.array(stream.groups(), group -> full(reply, stream, group, count));
         } else {
             reply.field("groups", stream.groups().size());
             edges(reply, stream);

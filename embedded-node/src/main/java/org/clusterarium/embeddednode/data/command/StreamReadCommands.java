@@ -10,7 +10,6 @@ import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.StreamConsumer;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
@@ -22,18 +21,16 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
 /** XREAD and XREADGROUP, which wait for new entries if asked to ({@code xreadCommand}, t_stream.c). */
-public final class StreamReadCommands {
+final class StreamReadCommands {
     private final NodeEnvironment node;
-    private final Databases keyspace;
     private final BlockedClients blocked;
 
-    public StreamReadCommands(NodeEnvironment node, Databases keyspace, BlockedClients blocked) {
+    StreamReadCommands(NodeEnvironment node, BlockedClients blocked) {
         this.node = node;
-        this.keyspace = keyspace;
         this.blocked = blocked;
     }
 
-    public List<CommandSpec> specs() {
+    List<CommandSpec> specs() {
         return List.of(
                 command("xread", StreamsKeyword.from(1), call -> read(call, false)),
                 command("xreadgroup", StreamsKeyword.from(4), call -> read(call, true)));
@@ -93,7 +90,7 @@ public final class StreamReadCommands {
         byte[][] args = call.args();
         List<Source> sources = new ArrayList<>();
         for (int at = options.first; at < options.first + options.streams; at++) {
-            StreamValue stream = StreamReplies.read(keyspace, call, args[at]);
+            StreamValue stream = TypedValues.read(call, args[at], StreamValue.class);
             StreamGroup group = null;
             if (options.group != null) {
                 group = StreamReplies.group(stream, options.group);
@@ -178,7 +175,7 @@ public final class StreamReadCommands {
             StreamConsumer consumer = group.consumer(options.consumer);
             if (consumer == null) {
                 consumer = group.addConsumer(options.consumer, node.nowMillis());
-                keyspace.event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", key);
+                call.keyspace().event(call.client().db, EventClass.STREAM, "xgroup-createconsumer", key);
                 call.changed(1);
                 if (options.noAck) {
                     StreamPropagation.consumer(call, key, group, options.consumer);

@@ -1,7 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
-import org.clusterarium.embeddednode.core.CommandCall;
-import org.clusterarium.embeddednode.data.keyspace.Databases;
+import java.util.function.Predicate;
 import org.clusterarium.embeddednode.data.keyspace.StreamEntry;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
@@ -41,7 +40,7 @@ final class StreamReplies {
             ReplyWriter reply, StreamValue stream, StreamId from, StreamId to, long count, boolean reverse) {
         int mark = reply.length();
         int[] shown = {0};
-        java.util.function.Predicate<StreamEntry> show = entry -> {
+        Predicate<StreamEntry> show = entry -> {
             entry(reply, entry);
             return ++shown[0] != count;
         };
@@ -61,9 +60,5 @@ final class StreamReplies {
     static CommandError noGroup(byte[] key, byte[] group) {
         return new CommandError(
                 "NOGROUP No such key '" + Arguments.text(key) + "' or consumer group '" + Arguments.text(group) + "'");
-    }
-
-    static @Nullable StreamValue read(Databases keyspace, CommandCall call, byte[] key) {
-        return TypedValues.read(keyspace.db(call.client().db), key, StreamValue.class);
     }
 }

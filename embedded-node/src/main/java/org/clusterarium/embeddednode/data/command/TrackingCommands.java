@@ -1,12 +1,12 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,12 +44,6 @@ final class TrackingCommands {
         return client.tracking == null ? -1 : client.tracking.redirect;
     }
 
-    private static void refuse(boolean wrong, String problem) {
-        if (wrong) {
-            throw new CommandError("ERR " + problem);
-        }
-    }
-
     private void tracking(CommandCall call) {
         List<byte[]> prefixes = new ArrayList<>();
         TrackingMode mode = options(call.args(), prefixes);
@@ -57,15 +51,17 @@ final class TrackingCommands {
             tracking.forget(call.client());
         } else if (Arguments.is(call.args()[2], "on")) {
             TrackingMode old = call.client().tracking;
-            refuse(!mode.broadcast && !prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
-            refuse(
+            refuseIf(!mode.broadcast && !prefixes.isEmpty(), "ERR PREFIX option requires BCAST mode to be enabled");
+            refuseIf(
                     old != null && old.broadcast != mode.broadcast,
-                    "You can't switch BCAST mode on/off" + DISABLE_FIRST);
-            refuse(mode.broadcast && (mode.optIn || mode.optOut), "OPTIN and OPTOUT are not compatible with BCAST");
-            refuse(mode.optIn && mode.optOut, "You can't specify both OPTIN mode and OPTOUT mode");
-            refuse(
+                    "ERR You can't switch BCAST mode on/off" + DISABLE_FIRST);
+            refuseIf(
+                    mode.broadcast && (mode.optIn || mode.optOut),
+                    "ERR OPTIN and OPTOUT are not compatible with BCAST");
+            refuseIf(mode.optIn && mode.optOut, "ERR You can't specify both OPTIN mode and OPTOUT mode");
+            refuseIf(
                     old != null && ((mode.optIn && old.optOut) || (mode.optOut && old.optIn)),
-                    "You can't switch OPTIN/OPTOUT mode" + DISABLE_FIRST);
+                    "ERR You can't switch OPTIN/OPTOUT mode" + DISABLE_FIRST);
             mode.prefixes.putAll(old == null ? Map.of() : old.prefixes);
             addPrefixes(mode, prefixes);
             tracking.begin(call.client(), mode);
@@ -79,13 +75,13 @@ final class TrackingCommands {
         TrackingMode mode = new TrackingMode();
         int at = 3;
         while (at < args.length) {
-            String option = Arguments.text(args[at++]).toLowerCase(Locale.ROOT);
+            String option = Arguments.lowerCase(args[at++]);
             if (option.equals("redirect") && at < args.length) {
-                refuse(mode.redirect != 0, "A client can only redirect to a single other client");
+                refuseIf(mode.redirect != 0, "ERR A client can only redirect to a single other client");
                 mode.redirect = Arguments.integer(args[at++]);
-                refuse(
+                refuseIf(
                         node.clients().byId(-mode.redirect) == null,
-                        "The client ID you want redirect to does not exist");
+                        "ERR The client ID you want redirect to does not exist");
             } else if (option.equals("prefix") && at < args.length) {
                 prefixes.add(args[at++]);
             } else {
@@ -113,9 +109,9 @@ final class TrackingCommands {
 
     private static void refuseOverlap(byte[] prefix, Collection<byte[]> others, String which) {
         for (byte[] other : others) {
-            refuse(
+            refuseIf(
                     Tracking.begins(prefix, other) || Tracking.begins(other, prefix),
-                    "Prefix '" + Arguments.text(prefix) + "' overlaps with " + which + " prefix '"
+                    "ERR Prefix '" + Arguments.text(prefix) + "' overlaps with " + which + " prefix '"
                             + Arguments.text(other) + "'. Prefixes for a single client must not overlap.");
         }
     }
@@ -127,9 +123,9 @@ final class TrackingCommands {
                     "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled");
         }
         boolean yes = Arguments.is(call.args()[2], "yes");
-        refuse(!yes && !Arguments.is(call.args()[2], "no"), "syntax error");
-        refuse(yes && !mode.optIn, "CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.");
-        refuse(!yes && !mode.optOut, "CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.");
+        refuseIf(!yes && !Arguments.is(call.args()[2], "no"), "ERR syntax error");
+        refuseIf(yes && !mode.optIn, "ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.");
+        refuseIf(!yes && !mode.optOut, "ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.");
         mode.exception = true;
         call.reply().ok();
     }
@@ -139,12 +135,11 @@ final class TrackingCommands {
         ReplyWriter reply = call.reply();
         reply.map(3);
         reply.bulk("flags");
-        CommandDescription.words(reply, mode == null ? List.of("off") : flags(mode), ReplyWriter::bulk);
+        reply.set(mode == null ? List.of("off") : flags(mode), reply::bulk);
         reply.field("redirect", redirect(call.client()));
         reply.bulk("prefixes");
         Set<byte[]> prefixes = mode == null ? Set.of() : mode.prefixes.keySet();
-        reply.array(prefixes.size());
-        prefixes.forEach(reply::bulk);
+        reply.array(prefixes, reply::bulk);
     }
 
     private static List<String> flags(TrackingMode mode) {

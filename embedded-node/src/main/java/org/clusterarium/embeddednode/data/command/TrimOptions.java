@@ -1,8 +1,10 @@
 package org.clusterarium.embeddednode.data.command;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
+
 import java.util.Arrays;
 import org.clusterarium.embeddednode.config.Directives;
-import org.clusterarium.embeddednode.config.NodeConfig;
+import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
 import org.clusterarium.embeddednode.data.keyspace.StreamTrim;
 import org.clusterarium.embeddednode.data.keyspace.StreamValue;
@@ -32,18 +34,18 @@ final class TrimOptions {
 
     private TrimOptions() {}
 
-    /** Options of {@code XADD key … id field value …}; {@code isReplay} for a command of the master or of a file. */
-    static TrimOptions ofXadd(byte[][] args, boolean isReplay, NodeConfig limits) {
-        return new TrimOptions().read(args, true).checked(isReplay, limits);
+    /** Options of {@code XADD key … id field value …}. */
+    static TrimOptions ofXadd(CommandCall call) {
+        return new TrimOptions().read(call.args(), true).checked(call);
     }
 
     /** Options of {@code XTRIM key …}. */
-    static TrimOptions ofXtrim(byte[][] args, boolean isReplay, NodeConfig limits) {
-        TrimOptions options = new TrimOptions().read(args, false);
+    static TrimOptions ofXtrim(CommandCall call) {
+        TrimOptions options = new TrimOptions().read(call.args(), false);
         if (options.limit <= 0 && !options.isTrimming()) {
             throw new CommandError("ERR syntax error, XTRIM must be called with a trimming strategy");
         }
-        return options.checked(isReplay, limits);
+        return options.checked(call);
     }
 
     boolean isTrimming() {
@@ -61,14 +63,14 @@ final class TrimOptions {
             if (Arguments.is(args[at], "maxlen") && more) {
                 at = strategy(args, at);
                 most = Arguments.integer(args[at]);
-                refuse(most < 0, "ERR The MAXLEN argument must be >= 0.");
+                refuseIf(most < 0, "ERR The MAXLEN argument must be >= 0.");
                 byLength = true;
             } else if (Arguments.is(args[at], "minid") && more) {
                 at = strategy(args, at);
                 least = StreamArguments.id(args[at]);
             } else if (Arguments.is(args[at], "limit") && more) {
                 limit = Arguments.integer(args[++at]);
-                refuse(limit < 0, "ERR The LIMIT argument must be >= 0.");
+                refuseIf(limit < 0, "ERR The LIMIT argument must be >= 0.");
             } else if (xadd && Arguments.is(args[at], "nomkstream")) {
                 onlyExisting = true;
             } else if (xadd) {
@@ -85,7 +87,7 @@ final class TrimOptions {
 
     /** Takes {@code ~} or {@code =}; answers the position of the threshold. */
     private int strategy(byte[][] args, int at) {
-        refuse(isTrimming(), "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
+        refuseIf(isTrimming(), "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
         byte[] next = args[at + 1];
         boolean marked = at + 2 < args.length && next.length == 1 && (next[0] == '~' || next[0] == '=');
         wholeNodes = marked && next[0] == '~';
@@ -93,22 +95,16 @@ final class TrimOptions {
         return threshold;
     }
 
-    private static void refuse(boolean wrong, String error) {
-        if (wrong) {
-            throw new CommandError(error);
-        }
-    }
-
-    private TrimOptions checked(boolean isReplay, NodeConfig limits) {
-        refuse(
+    private TrimOptions checked(CommandCall call) {
+        refuseIf(
                 limit > 0 && !isTrimming(),
                 "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
-        if (isReplay) {
+        if (call.client().isMasterLink) {
             limit = 0;
         } else if (limit >= 0) {
-            refuse(!wholeNodes, "ERR syntax error, LIMIT cannot be used without the special ~ option");
+            refuseIf(!wholeNodes, "ERR syntax error, LIMIT cannot be used without the special ~ option");
         } else if (wholeNodes) {
-            long entries = limits.get(Directives.STREAM_NODE_MAX_ENTRIES);
+            long entries = call.keyspace().values().limits().get(Directives.STREAM_NODE_MAX_ENTRIES);
             limit = entries <= 0
                     ? LIMIT_WITHOUT_NODES
                     : Math.min(MOST_LIMIT, Math.min(entries, MOST_LIMIT) * NODES_AT_ONCE);

@@ -1,15 +1,18 @@
 package org.clusterarium.embeddednode.data.command;
 
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.clusterarium.embeddednode.core.CommandCall;
+import org.clusterarium.embeddednode.data.keyspace.CollectionValue;
 import org.clusterarium.embeddednode.data.keyspace.Database;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
-import org.clusterarium.embeddednode.resp.ReplyWriter;
+import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Values of the type that a command expects. */
+/** Values of the type that a command expects, and the steps that are the same for all collections. */
 final class TypedValues {
-    private static final long MOST_REPEATS = 16L << 20;
 
     private TypedValues() {}
 
@@ -24,13 +27,25 @@ final class TypedValues {
         return type.cast(entry.value());
     }
 
+    /** The value of the first key of a command that reads. */
+    static <T extends Value> @Nullable T read(CommandCall call, Class<T> type) {
+        return read(call, call.args()[1], type);
+    }
+
     /** The value of a key for a command that reads. */
-    static <T extends Value> @Nullable T read(Database db, byte[] key, Class<T> type) {
+    static <T extends Value> @Nullable T read(CommandCall call, byte[] key, Class<T> type) {
+        Database db = call.db();
         return shown(db, db.read(key), type, true);
     }
 
+    /** The value of the first key of a command that writes. */
+    static <T extends Value> @Nullable T find(CommandCall call, Class<T> type) {
+        return find(call, call.args()[1], type);
+    }
+
     /** The value of a key for a command that writes. */
-    static <T extends Value> @Nullable T find(Database db, byte[] key, Class<T> type) {
+    static <T extends Value> @Nullable T find(CommandCall call, byte[] key, Class<T> type) {
+        Database db = call.db();
         return shown(db, db.find(key), type, false);
     }
 
@@ -40,39 +55,50 @@ final class TypedValues {
         return entry != null && value instanceof HashValue hash ? type.cast(db.shown(entry, hash, reads)) : value;
     }
 
-    /** The bytes or the null bulk string. */
-    static void bulkOrNull(ReplyWriter reply, byte @Nullable [] value) {
-        if (value == null) {
-            reply.nullBulk();
-        } else {
-            reply.bulk(value);
+    /** Stores a new, empty value under a key. */
+    static <T extends Value> T create(CommandCall call, byte[] key, Function<ValueFactory, T> empty) {
+        T value = empty.apply(call.keyspace().values());
+        call.db().set(key, value);
+        return value;
+    }
+
+    /** Answers the number of elements of the first key. */
+    static void size(CommandCall call, Class<? extends CollectionValue> type) {
+        CollectionValue value = read(call, type);
+        call.reply().integer(value == null ? 0 : value.size());
+    }
+
+    /** Reports that so many elements were removed, and deletes the key if none is left. */
+    static void removed(CommandCall call, byte[] key, CollectionValue value, int count) {
+        call.changed(count);
+        if (value.size() == 0) {
+            call.db().remove(key);
         }
     }
 
-    /** A count for commands that take some members by chance; the smallest 64-bit integer is out of range. */
-    static long count(byte[] argument) {
-        long count = Arguments.integer(argument);
-        if (count == Long.MIN_VALUE) {
-            throw new CommandError(
-                    "ERR value is out of range, value must between -9223372036854775807 and " + "9223372036854775807");
+    /** Removes the members that follow the key, and answers how many were there. */
+    static <T extends CollectionValue> void removeMembers(
+            CommandCall call, Class<T> type, BiPredicate<T, byte[]> remove) {
+        byte[][] args = call.args();
+        T value = find(call, type);
+        int count = 0;
+        if (value != null) {
+            for (int at = 2; at < args.length; at++) {
+                count += remove.test(value, args[at]) ? 1 : 0;
+            }
+            removed(call, args[1], value, count);
         }
-        return count;
+        call.reply().integer(count);
     }
 
-    /** As {@link #count} for members that come with something, so that twice the count must be an integer. */
-    static long halfCount(byte[] argument) {
-        long count = count(argument);
-        if (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2) {
-            throw new CommandError("ERR value is out of range");
+    /** Stores the result of a command and answers its size. An empty result deletes the key. */
+    static void store(CommandCall call, byte[] key, CollectionValue result) {
+        if (result.size() > 0) {
+            call.db().set(key, result);
+            call.changed(1);
+        } else if (call.db().remove(key)) {
+            call.changed(1);
         }
-        return count;
-    }
-
-    /** How many times a negative count asks for something by chance; a reply beyond any use is refused. */
-    static long repeats(long negativeCount) {
-        if (negativeCount < -MOST_REPEATS) {
-            throw new CommandError("ERR value is out of range");
-        }
-        return -negativeCount;
+        call.reply().integer(result.size());
     }
 }

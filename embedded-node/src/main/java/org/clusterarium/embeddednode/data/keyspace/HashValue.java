@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A hash: while small an array of fields and values in order of arrival (redis' listpack), then a table. */
-public final class HashValue implements Value {
+public final class HashValue implements CollectionValue {
     private static final int FIRST_PAIRS = 4;
     private static final int PAIR_BYTES = 40;
     private static final int NODE_BYTES = 68;
@@ -49,6 +49,7 @@ public final class HashValue implements Value {
         this.factory = factory;
     }
 
+    @Override
     public int size() {
         return table == null ? small : table.size();
     }

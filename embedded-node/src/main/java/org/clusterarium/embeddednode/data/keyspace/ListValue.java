@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A list: a ring of elements, constant time at both ends and by index. Elements are never changed in place. */
-public final class ListValue implements Value {
+public final class ListValue implements CollectionValue {
     private static final int SMALLEST = 4;
     private static final int REFERENCE_BYTES = 4;
     private static final int ELEMENT_BYTES = 20;
@@ -16,6 +16,7 @@ public final class ListValue implements Value {
 
     ListValue() {}
 
+    @Override
     public int size() {
         return size;
     }
@@ -161,5 +162,19 @@ public final class ListValue implements Value {
         ListValue copy = new ListValue();
         forEach(copy::addLast);
         return copy;
+    }
+
+    /** Adds an element at the left or the right end. */
+    public void push(byte[] element, boolean left) {
+        if (left) {
+            addFirst(element);
+        } else {
+            addLast(element);
+        }
+    }
+
+    /** Removes the element at the left or the right end. */
+    public byte[] pop(boolean left) {
+        return left ? removeFirst() : removeLast();
     }
 }

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
 /** A set: while it has few members that are all integers a sorted array (redis' intset), then a table. */
-public final class SetValue implements Value {
+public final class SetValue implements CollectionValue {
     private static final int FIRST_INTEGERS = 4;
     private static final int NODE_BYTES = 48;
     private static final byte[][] SMALL_NUMBERS = smallNumbers();
@@ -37,6 +37,7 @@ public final class SetValue implements Value {
                 : Long.toString(number).getBytes(StandardCharsets.US_ASCII);
     }
 
+    @Override
     public int size() {
         return table == null ? small : table.size();
     }

@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A sorted set: its members in order, and once it is not small (redis' listpack) a table of them too. */
-public final class SortedSetValue implements Value {
+public final class SortedSetValue implements CollectionValue {
     private static final int NODE_BYTES = 64;
     /** Beyond that a listpack has text rather than integers (double2ll, util.c). */
     private static final double LARGEST_INTEGER = Long.MAX_VALUE / 2;
@@ -24,6 +24,7 @@ public final class SortedSetValue implements Value {
         this.factory = factory;
     }
 
+    @Override
     public int size() {
         return order.size();
     }

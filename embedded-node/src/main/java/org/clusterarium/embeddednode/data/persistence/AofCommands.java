@@ -1,7 +1,8 @@
 package org.clusterarium.embeddednode.data.persistence;
 
+import static org.clusterarium.embeddednode.data.command.Arguments.bytes;
+
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
@@ -28,17 +29,17 @@ final class AofCommands implements DatasetParts {
 
     @Override
     public void library(byte[] code) {
-        write(text("FUNCTION"), text("LOAD"), code);
+        write(bytes("FUNCTION"), bytes("LOAD"), code);
     }
 
     @Override
     public void entry(int db, byte[] key, Value value, long expireAtMillis) {
         if (db != database) {
             database = db;
-            write(text("SELECT"), text(Integer.toString(db)));
+            write(bytes("SELECT"), bytes(db));
         }
         if (value instanceof StringValue string) {
-            write(text("SET"), key, string.bytes());
+            write(bytes("SET"), key, string.bytes());
         } else if (value instanceof ListValue list) {
             list.forEach(element -> add("RPUSH", key, element));
         } else if (value instanceof SetValue set) {
@@ -50,11 +51,11 @@ final class AofCommands implements DatasetParts {
         } else if (value instanceof SortedSetValue sorted) {
             sorted.forEachMember(member -> add("ZADD", key, score(member.score()), member.key()));
         } else {
-            write(text("RESTORE"), key, text("0"), DumpPayload.of(value, true));
+            write(bytes("RESTORE"), key, bytes("0"), DumpPayload.of(value, true));
         }
         send();
         if (expireAtMillis != NO_EXPIRY) {
-            write(text("PEXPIREAT"), key, text(Long.toString(expireAtMillis)));
+            write(bytes("PEXPIREAT"), key, bytes(expireAtMillis));
         }
     }
 
@@ -63,19 +64,19 @@ final class AofCommands implements DatasetParts {
             hash.forEachField((field, content) -> {
                 long expireAt = hash.expireAt(field);
                 if (expireAt != NO_EXPIRY) {
-                    write(text("HPEXPIREAT"), key, text(Long.toString(expireAt)), text("FIELDS"), text("1"), field);
+                    write(bytes("HPEXPIREAT"), key, bytes(expireAt), bytes("FIELDS"), bytes("1"), field);
                 }
             });
         }
     }
 
     private static byte[] score(double score) {
-        return text(Double.isInfinite(score) ? (score > 0 ? "inf" : "-inf") : Double.toString(score));
+        return bytes(Double.isInfinite(score) ? (score > 0 ? "inf" : "-inf") : Double.toString(score));
     }
 
     private void add(String name, byte[] key, byte[]... item) {
         if (command.isEmpty()) {
-            command.add(text(name));
+            command.add(bytes(name));
             command.add(key);
         }
         command.addAll(List.of(item));
@@ -93,10 +94,6 @@ final class AofCommands implements DatasetParts {
 
     private void write(byte[]... words) {
         out.writeBytes(CommandEncoder.encode(words));
-    }
-
-    private static byte[] text(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     @Override

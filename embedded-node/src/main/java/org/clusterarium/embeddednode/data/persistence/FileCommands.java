@@ -45,11 +45,7 @@ final class FileCommands {
         Client client = call.client();
         node.clients().block(client);
         saver.saveAtOnce(failure -> {
-            if (failure == null) {
-                client.reply().ok();
-            } else {
-                client.reply().error("ERR " + failure);
-            }
+            client.reply().okOrError(failure);
             node.clients().unblock(client);
         });
     }

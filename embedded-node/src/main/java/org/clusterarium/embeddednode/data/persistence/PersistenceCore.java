@@ -258,11 +258,7 @@ public final class PersistenceCore implements PersistenceService {
             caller = null;
             node.clients().release();
             if (client != null) {
-                if (failure == null) {
-                    client.reply().ok();
-                } else {
-                    client.reply().error("ERR " + failure);
-                }
+                client.reply().okOrError(failure);
                 node.clients().unblock(client);
             }
         }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LzfCompressor {
     private static final int LONGEST_RUN = 32;
-    private static final int LONGEST_COPY = 264;
     private static final int FARTHEST_COPY = 1 << 13;
     private static final int SHORTEST_COPY = 3;
     private static final int MOST_PLACES = 1 << 14;
@@ -63,7 +62,7 @@ final class LzfCompressor {
         if (from < 0 || at - from > FARTHEST_COPY || !sameThree(in, from, at)) {
             return 0;
         }
-        int most = Math.min(in.length - at, LONGEST_COPY);
+        int most = Math.min(in.length - at, Lzf.LONGEST_COPY);
         int length = SHORTEST_COPY;
         while (length < most && in[from + length] == in[at + length]) {
             length++;

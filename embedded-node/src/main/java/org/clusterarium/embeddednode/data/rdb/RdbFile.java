@@ -94,12 +94,12 @@ public final class RdbFile {
             switch (opcode) {
                 case RdbFormat.AUX -> aux.put(in.readText(), in.readText());
                 case RdbFormat.SELECT -> database = RdbReader.database(in);
-                case RdbFormat.RESIZE -> lengths(2);
-                case RdbFormat.SLOT_INFO -> lengths(3);
+                case RdbFormat.RESIZE -> in.skipLengths(2);
+                case RdbFormat.SLOT_INFO -> in.skipLengths(3);
                 case RdbFormat.SLOT_IMPORT -> skipSlotImport();
                 case RdbFormat.EXPIRE_MILLIS -> expireAtMillis = in.readLittleEndian(8);
                 case RdbFormat.EXPIRE_SECONDS -> expireAtMillis = in.readLittleEndian(4) * 1000;
-                case RdbFormat.IDLE -> lengths(1);
+                case RdbFormat.IDLE -> in.skipLengths(1);
                 case RdbFormat.FREQUENCY -> in.readByte();
                 case RdbFormat.FUNCTION -> functions.add(in.readText());
                 case RdbFormat.MODULE_AUX -> {
@@ -118,19 +118,13 @@ public final class RdbFile {
         }
     }
 
-    private void lengths(int count) {
-        for (int i = 0; i < count; i++) {
-            in.readLength();
-        }
-    }
-
     private void skipSlotImport() {
         if (version < RdbFormat.VERSION_OF_VALKEY) {
             throw in.damaged("Metadata of modules are not supported");
         }
         in.skipString();
         for (long ranges = in.readLength(); ranges > 0; ranges--) {
-            lengths(2);
+            in.skipLengths(2);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.charset.StandardCharsets;
+import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Reads the primitives of the RDB format from an array; every read checks that the bytes are there. */
 class RdbInput {
@@ -49,10 +50,7 @@ class RdbInput {
 
     long readLittleEndian(int count) {
         need(count);
-        long value = 0;
-        for (int i = count - 1; i >= 0; i--) {
-            value = value << 8 | bytes[position + i] & 0xff;
-        }
+        long value = number(bytes, position, count);
         position += count;
         return value;
     }
@@ -66,6 +64,21 @@ class RdbInput {
             case 2 -> readLongLength(first);
             default -> throw new RdbFormatException("Unexpected string encoding where a length is due", offset() - 1);
         };
+    }
+
+    /** A number of items. Every item takes at least a byte, so that a larger number is damage. */
+    long readItemCount() {
+        long items = readLength();
+        if (items > remaining()) {
+            throw damaged("More items announced than bytes are left");
+        }
+        return items;
+    }
+
+    void skipLengths(long count) {
+        for (long left = count; left > 0; left--) {
+            readLength();
+        }
     }
 
     long readBigEndian(int count) {
@@ -100,9 +113,9 @@ class RdbInput {
         }
         position++;
         return switch (first) {
-            case RdbFormat.INT8 -> integerText((byte) readLittleEndian(1));
-            case RdbFormat.INT16 -> integerText((short) readLittleEndian(2));
-            case RdbFormat.INT32 -> integerText((int) readLittleEndian(4));
+            case RdbFormat.INT8 -> Decimal.text((byte) readLittleEndian(1));
+            case RdbFormat.INT16 -> Decimal.text((short) readLittleEndian(2));
+            case RdbFormat.INT32 -> Decimal.text((int) readLittleEndian(4));
             case RdbFormat.LZF -> readCompressed();
             default -> throw unknownEncoding(first);
         };
@@ -149,10 +162,6 @@ class RdbInput {
         return value;
     }
 
-    private static byte[] integerText(long value) {
-        return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
-    }
-
     /** Passes over bytes without reading them. */
     void skip(long count) {
         need(count);
@@ -170,9 +179,9 @@ class RdbInput {
         }
         position++;
         return switch (first) {
-            case RdbFormat.INT8 -> digits((byte) readLittleEndian(1));
-            case RdbFormat.INT16 -> digits((short) readLittleEndian(2));
-            case RdbFormat.INT32 -> digits((int) readLittleEndian(4));
+            case RdbFormat.INT8 -> Decimal.digits((byte) readLittleEndian(1));
+            case RdbFormat.INT16 -> Decimal.digits((short) readLittleEndian(2));
+            case RdbFormat.INT32 -> Decimal.digits((int) readLittleEndian(4));
             case RdbFormat.LZF -> {
                 long compressed = readLength();
                 long plain = plainLength(compressed);
@@ -204,14 +213,6 @@ class RdbInput {
             throw new RdbFormatException("Invalid LZF compressed string", offset());
         }
         return plain;
-    }
-
-    private static int digits(int value) {
-        int digits = value < 0 ? 2 : 1;
-        for (int left = value / 10; left != 0; left /= 10) {
-            digits++;
-        }
-        return digits;
     }
 
     /** Whether a server would keep the string that comes next as a number. Only long numbers are in a file as text. */

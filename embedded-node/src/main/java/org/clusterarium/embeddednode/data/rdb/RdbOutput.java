@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
 /** A growing buffer that writes the primitives of the RDB format ({@code rdbSaveLen}, {@code rdbSaveRawString}). */
@@ -124,14 +125,11 @@ final class RdbOutput {
     }
 
     private boolean writeAsInteger(byte[] value) {
-        String text = new String(value, StandardCharsets.ISO_8859_1);
-        int number;
-        try {
-            number = Integer.parseInt(text);
-        } catch (NumberFormatException e) {
+        if (!Decimal.isLong(value)) {
             return false;
         }
-        if (!Integer.toString(number).equals(text)) {
+        long number = Decimal.toLong(value);
+        if (number != (int) number) {
             return false;
         }
         if (number == (byte) number) {

@@ -112,12 +112,12 @@ public final class RdbReader {
             switch (opcode) {
                 case RdbFormat.AUX -> aux.put(input.readText(), input.readText());
                 case RdbFormat.SELECT -> database = database(input);
-                case RdbFormat.RESIZE -> skipLengths(2);
-                case RdbFormat.SLOT_INFO -> skipLengths(3);
+                case RdbFormat.RESIZE -> input.skipLengths(2);
+                case RdbFormat.SLOT_INFO -> input.skipLengths(3);
                 case RdbFormat.SLOT_IMPORT -> skipSlotImport();
                 case RdbFormat.EXPIRE_MILLIS -> expireAtMillis = input.readLittleEndian(8);
                 case RdbFormat.EXPIRE_SECONDS -> expireAtMillis = input.readLittleEndian(4) * 1000;
-                case RdbFormat.IDLE -> skipLengths(1);
+                case RdbFormat.IDLE -> input.skipLengths(1);
                 case RdbFormat.FREQUENCY -> input.readByte();
                 case RdbFormat.FUNCTION -> libraries.add(input.readString());
                 default -> readKey(opcode, visitor);
@@ -133,7 +133,7 @@ public final class RdbReader {
         }
         input.readString();
         for (long ranges = input.readLength(); ranges > 0; ranges--) {
-            skipLengths(2);
+            input.skipLengths(2);
         }
     }
 
@@ -144,12 +144,6 @@ public final class RdbReader {
             throw in.damaged("Database number " + number + " out of range");
         }
         return (int) number;
-    }
-
-    private void skipLengths(int count) {
-        for (int i = 0; i < count; i++) {
-            input.readLength();
-        }
     }
 
     private void readKey(int type, KeyspaceVisitor visitor) {

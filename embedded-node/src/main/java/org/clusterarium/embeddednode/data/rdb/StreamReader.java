@@ -30,7 +30,7 @@ final class StreamReader {
     }
 
     StreamValue read() {
-        long nodes = count();
+        long nodes = in.readItemCount();
         for (long i = 0; i < nodes; i++) {
             RdbInput key = new RdbInput(in.readString(), 0);
             if (key.remaining() != ID_BYTES) {
@@ -53,7 +53,7 @@ final class StreamReader {
             throw in.damaged("Stream with an entry beyond its last id");
         }
         stream.set(lastId, maxDeletedId, added);
-        long groups = count();
+        long groups = in.readItemCount();
         for (long i = 0; i < groups; i++) {
             readGroup();
         }
@@ -67,9 +67,9 @@ final class StreamReader {
     private void skipProducers() {
         in.readUnsigned();
         in.readUnsigned();
-        for (long producers = count(); producers > 0; producers--) {
+        for (long producers = in.readItemCount(); producers > 0; producers--) {
             in.readString();
-            for (long messages = count(); messages > 0; messages--) {
+            for (long messages = in.readItemCount(); messages > 0; messages--) {
                 in.readString();
                 id();
             }
@@ -86,14 +86,6 @@ final class StreamReader {
         } catch (MalformedListpackException damage) {
             throw in.damaged(String.valueOf(damage.getMessage()));
         }
-    }
-
-    private long count() {
-        long items = in.readLength();
-        if (items > in.remaining()) {
-            throw in.damaged("More items announced than bytes are left");
-        }
-        return items;
     }
 
     private StreamId id() {
@@ -115,7 +107,7 @@ final class StreamReader {
         List<Delivery> deliveries = deliveries();
         Map<StreamId, Delivery> unowned = new HashMap<>();
         deliveries.forEach(delivery -> unowned.put(delivery.id(), delivery));
-        long consumers = count();
+        long consumers = in.readItemCount();
         for (long i = 0; i < consumers; i++) {
             readConsumer(group, unowned);
         }
@@ -125,7 +117,7 @@ final class StreamReader {
     }
 
     private List<Delivery> deliveries() {
-        long count = count();
+        long count = in.readItemCount();
         List<Delivery> deliveries = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             StreamId id = rawId(in);
@@ -148,7 +140,7 @@ final class StreamReader {
             throw in.damaged("Duplicated consumer name");
         }
         StreamConsumer consumer = group.addConsumer(name, seen);
-        long owned = count();
+        long owned = in.readItemCount();
         for (long i = 0; i < owned; i++) {
             Delivery delivery = unowned.remove(rawId(in));
             if (delivery == null) {

@@ -81,7 +81,7 @@ final class ValueReader {
 
     /** A length and that many groups of strings. */
     private List<byte[]> strings(int perItem) {
-        long items = countOfItems();
+        long items = in.readItemCount();
         List<byte[]> strings = new ArrayList<>();
         for (long i = 0; i < items * perItem; i++) {
             strings.add(in.readString());
@@ -89,17 +89,8 @@ final class ValueReader {
         return strings;
     }
 
-    /** Every item takes at least a byte, so that a larger number is damage. */
-    private long countOfItems() {
-        long items = in.readLength();
-        if (items > in.remaining()) {
-            throw in.damaged("More items announced than bytes are left");
-        }
-        return items;
-    }
-
     private List<byte[]> quicklist(Supplier<List<byte[]>> readNode) {
-        long nodes = countOfItems();
+        long nodes = in.readItemCount();
         List<byte[]> elements = new ArrayList<>();
         for (long i = 0; i < nodes; i++) {
             elements.addAll(readNode.get());
@@ -127,7 +118,7 @@ final class ValueReader {
         List<byte[]> members = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             long value = PackedCursor.signExtended(set.readLittleEndian(size), size * 8);
-            members.add(Long.toString(value).getBytes(StandardCharsets.US_ASCII));
+            members.add(Decimal.text(value));
         }
         return members;
     }
@@ -164,7 +155,7 @@ final class ValueReader {
     /** Of redis-server: times relative to the first one, 1 for that itself and 0 for none. */
     private @Nullable Value fieldsWithExpiry() {
         long first = in.readLittleEndian(8);
-        long items = countOfItems();
+        long items = in.readItemCount();
         List<byte[]> pairs = new ArrayList<>();
         List<Long> expiries = new ArrayList<>();
         for (long i = 0; i < items; i++) {
@@ -199,7 +190,7 @@ final class ValueReader {
 
     /** Of Valkey: the time follows each field. */
     private @Nullable Value fieldsThenExpiry() {
-        long items = countOfItems();
+        long items = in.readItemCount();
         List<byte[]> pairs = new ArrayList<>();
         List<Long> expiries = new ArrayList<>();
         for (long i = 0; i < items; i++) {
@@ -233,7 +224,7 @@ final class ValueReader {
     }
 
     private @Nullable Value sortedSet(ToDoubleFunction<RdbInput> score) {
-        long items = countOfItems();
+        long items = in.readItemCount();
         SortedSetValue sorted = values.sortedSet();
         for (long i = 0; i < items; i++) {
             add(sorted, in.readString(), score.applyAsDouble(in));

@@ -20,6 +20,8 @@ import org.clusterarium.embeddednode.data.keyspace.Value;
  * fields that expire have the form of the server that the node answers as.
  */
 final class ValueWriter {
+    private static final int ID_BYTES = 16;
+
     private final RdbOutput out;
 
     ValueWriter(RdbOutput out) {
@@ -45,14 +47,6 @@ final class ValueWriter {
         return hash.isAsValkey() ? RdbFormat.TYPE_HASH_2 : RdbFormat.TYPE_HASH_FIELD_TTL;
     }
 
-    /** The version of the format to announce for such a value. */
-    static int version(Value value) {
-        if (value instanceof HashValue hash && hash.expiringFields() > 0) {
-            return hash.isAsValkey() ? RdbFormat.VERSION_OF_VALKEY : RdbFormat.VERSION_OF_REDIS_FIELDS;
-        }
-        return value instanceof StreamValue ? RdbFormat.VERSION_WITH_STREAMS : RdbFormat.VERSION_WRITTEN;
-    }
-
     /** Writes the body, without type. */
     void write(Value value) {
         if (value instanceof StringValue string) {
@@ -72,7 +66,7 @@ final class ValueWriter {
                 out.writeLittleEndian(Double.doubleToLongBits(member.score()), 8);
             });
         } else if (value instanceof StreamValue stream) {
-            new StreamWriter(out).write(stream);
+            writeStream(stream);
         } else {
             throw new IllegalArgumentException("no RDB form of " + value.type());
         }
@@ -99,60 +93,55 @@ final class ValueWriter {
         });
     }
 
-    /** Writes a stream in the form of redis 7.0 ({@code rdbSaveObject}). */
-    static final class StreamWriter {
-        private static final int ID_BYTES = 16;
+    /** The version of the format to announce for such a value. */
+    static int version(Value value) {
+        return RdbFormat.versionWith(type(value));
+    }
 
-        private final RdbOutput out;
-
-        StreamWriter(RdbOutput out) {
-            this.out = out;
+    /** In the form of Redis 7.0. */
+    private void writeStream(StreamValue stream) {
+        out.writeLength(stream.nodes().size());
+        for (StreamNode node : stream.nodes()) {
+            out.writeLength(ID_BYTES);
+            writeRawId(node.first());
+            out.writeBlob(node.listpack());
         }
+        out.writeLength(stream.length());
+        writeId(stream.lastId());
+        writeId(stream.firstId());
+        writeId(stream.maxDeletedId());
+        out.writeLength(stream.entriesAdded());
+        out.writeLength(stream.groups().size());
+        stream.groups().forEach(this::writeGroup);
+    }
 
-        void write(StreamValue stream) {
-            out.writeLength(stream.nodes().size());
-            for (StreamNode node : stream.nodes()) {
-                out.writeLength(ID_BYTES);
-                writeRawId(node.first());
-                out.writeBlob(node.listpack());
-            }
-            out.writeLength(stream.length());
-            writeId(stream.lastId());
-            writeId(stream.firstId());
-            writeId(stream.maxDeletedId());
-            out.writeLength(stream.entriesAdded());
-            out.writeLength(stream.groups().size());
-            stream.groups().forEach(this::writeGroup);
+    private void writeGroup(StreamGroup group) {
+        out.writeString(group.name());
+        writeId(group.lastDelivered());
+        out.writeLength(group.entriesRead());
+        Collection<StreamPending> all = group.pending().values();
+        out.writeLength(all.size());
+        for (StreamPending pending : all) {
+            writeRawId(pending.id());
+            out.writeLittleEndian(pending.deliveredMillis(), 8);
+            out.writeLength(pending.deliveries());
         }
+        out.writeLength(group.consumers().size());
+        for (StreamConsumer consumer : group.consumers()) {
+            out.writeString(consumer.name());
+            out.writeLittleEndian(consumer.seenMillis(), 8);
+            out.writeLength(consumer.pending().size());
+            consumer.pending().keySet().forEach(this::writeRawId);
+        }
+    }
 
-        private void writeGroup(StreamGroup group) {
-            out.writeString(group.name());
-            writeId(group.lastDelivered());
-            out.writeLength(group.entriesRead());
-            Collection<StreamPending> all = group.pending().values();
-            out.writeLength(all.size());
-            for (StreamPending pending : all) {
-                writeRawId(pending.id());
-                out.writeLittleEndian(pending.deliveredMillis(), 8);
-                out.writeLength(pending.deliveries());
-            }
-            out.writeLength(group.consumers().size());
-            for (StreamConsumer consumer : group.consumers()) {
-                out.writeString(consumer.name());
-                out.writeLittleEndian(consumer.seenMillis(), 8);
-                out.writeLength(consumer.pending().size());
-                consumer.pending().keySet().forEach(this::writeRawId);
-            }
-        }
+    private void writeId(StreamId id) {
+        out.writeLength(id.millis());
+        out.writeLength(id.sequence());
+    }
 
-        private void writeId(StreamId id) {
-            out.writeLength(id.millis());
-            out.writeLength(id.sequence());
-        }
-
-        private void writeRawId(StreamId id) {
-            out.writeBigEndian(id.millis(), 8);
-            out.writeBigEndian(id.sequence(), 8);
-        }
+    private void writeRawId(StreamId id) {
+        out.writeBigEndian(id.millis(), 8);
+        out.writeBigEndian(id.sequence(), 8);
     }
 }

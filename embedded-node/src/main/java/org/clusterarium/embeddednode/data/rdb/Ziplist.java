@@ -1,9 +1,9 @@
 package org.clusterarium.embeddednode.data.rdb;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.PackedCursor;
+import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Reads the ziplist and the zipmap, compact forms of small values before redis 7 ({@code ziplist.c}, {@code zipmap.c}). */
 final class Ziplist {
@@ -46,7 +46,7 @@ final class Ziplist {
             case 0 -> in.readRaw(code);
             case 1 -> in.readRaw((code & 0x3fL) << 8 | in.readByte());
             case 2 -> in.readRaw(in.readBigEndian(4));
-            default -> text(integer(in, code));
+            default -> Decimal.text(integer(in, code));
         };
     }
 
@@ -62,10 +62,6 @@ final class Ziplist {
             case 0xfe -> (byte) in.readByte();
             default -> throw in.damaged("Unknown code " + code + " in a ziplist");
         };
-    }
-
-    private static byte[] text(long value) {
-        return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Fields and values of a zipmap, the form of small hashes before redis 2.6. */

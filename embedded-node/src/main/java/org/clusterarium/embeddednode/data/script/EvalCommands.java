@@ -5,7 +5,6 @@ import static org.clusterarium.embeddednode.data.command.CommandList.command;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -98,7 +97,7 @@ public final class EvalCommands {
     }
 
     private @Nullable Script find(byte[] digest) {
-        return cache.get(Arguments.text(digest).toLowerCase(Locale.ROOT));
+        return cache.get(Arguments.lowerCase(digest));
     }
 
     private Script cached(byte[] digest) {

@@ -179,14 +179,9 @@ public final class FunctionCommands {
             reply.field("name", function.name());
             reply.bulk("description");
             byte[] description = function.description();
-            if (description == null) {
-                reply.nullBulk();
-            } else {
-                reply.bulk(description);
-            }
+            reply.bulkOrNull(description);
             reply.bulk("flags");
-            reply.set(function.flags().size());
-            function.flags().forEach(flag -> reply.simple(flag.word()));
+            reply.set(function.flags(), flag -> reply.simple(flag.word()));
         }
         if (withCode) {
             reply.field("library_code", library.code());

@@ -50,7 +50,7 @@ public final class FunctionLibraries implements FunctionStore {
 
     /** The function of that name in any case; null if there is none. */
     public @Nullable Script function(byte[] name) {
-        return functions.get(Arguments.text(name).toLowerCase(Locale.ROOT));
+        return functions.get(Arguments.lowerCase(name));
     }
 
     public int functionCount() {

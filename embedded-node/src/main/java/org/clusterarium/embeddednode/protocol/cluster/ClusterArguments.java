@@ -1,9 +1,10 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
+import static org.clusterarium.embeddednode.data.command.CommandError.refuseIf;
+
 import java.nio.charset.StandardCharsets;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
-import org.clusterarium.embeddednode.resp.Decimal;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,9 @@ final class ClusterArguments {
 
     /** A slot ({@code getSlotOrReply}). */
     static int slot(byte[] argument) {
-        if (Decimal.isLong(argument)) {
-            long slot = Decimal.toLong(argument);
-            if (slot >= 0 && slot < HashSlot.COUNT) {
-                return (int) slot;
-            }
-        }
-        throw new CommandError("ERR Invalid or out of range slot");
+        long slot = Arguments.integerOr(argument, -1);
+        refuseIf(slot < 0 || slot >= HashSlot.COUNT, "ERR Invalid or out of range slot");
+        return (int) slot;
     }
 
     /** The node of that id, null if there is none. */
@@ -35,11 +32,5 @@ final class ClusterArguments {
             throw new CommandError("ERR Unknown node " + Arguments.text(argument));
         }
         return node;
-    }
-
-    /** {@code addReplySubcommandSyntaxError}. */
-    static CommandError subcommandSyntax(byte[] subcommand) {
-        return new CommandError("ERR unknown subcommand or wrong number of arguments for '"
-                + Arguments.printable(subcommand, 128) + "'. Try CLUSTER HELP.");
     }
 }

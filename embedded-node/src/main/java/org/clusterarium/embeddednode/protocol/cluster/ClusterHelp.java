@@ -1,7 +1,6 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.config.ServerVersion;
-import org.clusterarium.embeddednode.core.CommandCall;
 
 /** CLUSTER HELP. */
 final class ClusterHelp {
@@ -83,17 +82,9 @@ final class ClusterHelp {
                 Prints this help.
             """;
 
-    private final String[] lines;
+    private ClusterHelp() {}
 
-    ClusterHelp(ServerVersion version) {
-        String more = (version.isNewerThanRedis7() ? AFTER_REDIS_7 : "") + (version.isValkey() ? OF_VALKEY : "");
-        lines = (TEXT + more + END).split("\n");
-    }
-
-    void write(CommandCall call) {
-        call.reply().array(lines.length);
-        for (String line : lines) {
-            call.reply().simple(line);
-        }
+    static String text(ServerVersion version) {
+        return TEXT + (version.isNewerThanRedis7() ? AFTER_REDIS_7 : "") + (version.isValkey() ? OF_VALKEY : "") + END;
     }
 }

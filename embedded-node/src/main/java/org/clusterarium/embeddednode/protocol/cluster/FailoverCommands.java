@@ -20,7 +20,7 @@ final class FailoverCommands {
     void failover(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > FAILOVER_MOST) {
-            throw ClusterArguments.subcommandSyntax(args[1]);
+            throw CommandError.subcommandSyntax("cluster", args[1]);
         }
         boolean takeover = args.length == FAILOVER_MOST && Arguments.is(args[2], "takeover");
         boolean force = takeover || (args.length == FAILOVER_MOST && Arguments.is(args[2], "force"));

@@ -30,7 +30,7 @@ final class MembershipCommands {
     void meet(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > MEET_MOST) {
-            throw ClusterArguments.subcommandSyntax(args[1]);
+            throw CommandError.subcommandSyntax("cluster", args[1]);
         }
         long port = port(args[3], "base");
         long busPort = args.length == MEET_MOST ? port(args[4], "bus") : port + NodeAddress.BUS_PORT_OFFSET;
@@ -96,7 +96,7 @@ final class MembershipCommands {
     void reset(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > RESET_MOST) {
-            throw ClusterArguments.subcommandSyntax(args[1]);
+            throw CommandError.subcommandSyntax("cluster", args[1]);
         }
         boolean hard = args.length == RESET_MOST && Arguments.is(args[2], "hard");
         if (args.length == RESET_MOST && !hard && !Arguments.is(args[2], "soft")) {

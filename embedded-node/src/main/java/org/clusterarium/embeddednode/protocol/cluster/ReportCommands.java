@@ -82,8 +82,7 @@ final class ReportCommands {
                 links.add(node.inboundLink);
             }
         }
-        reply.array(links.size());
-        links.forEach(link -> link(reply, link));
+        reply.array(links, link -> link(reply, link));
     }
 
     private static void link(ReplyWriter reply, ClusterLink link) {
@@ -122,8 +121,7 @@ final class ReportCommands {
             throw new CommandError("ERR Invalid slot or number of keys");
         }
         List<byte[]> keys = state.env.keyspace().keysInSlot((int) slot, (int) Math.min(most, Integer.MAX_VALUE));
-        call.reply().array(keys.size());
-        keys.forEach(call.reply()::bulk);
+        call.reply().array(keys, call.reply()::bulk);
     }
 
     void replicas(CommandCall call) {
@@ -131,8 +129,10 @@ final class ReportCommands {
         if (master.isReplica()) {
             throw new CommandError("ERR The specified node is not a master");
         }
-        call.reply().array(master.replicas.size());
-        master.replicas.forEach(replica -> call.reply().bulk(core.description().of(replica, call.client())));
+        call.reply()
+                .array(
+                        master.replicas,
+                        replica -> call.reply().bulk(core.description().of(replica, call.client())));
     }
 
     void failureReports(CommandCall call) {

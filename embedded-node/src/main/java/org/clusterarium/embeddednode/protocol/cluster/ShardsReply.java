@@ -21,8 +21,7 @@ final class ShardsReply {
 
     void write(CommandCall call) {
         List<List<KnownNode>> shards = shards();
-        call.reply().array(shards.size());
-        shards.forEach(shard -> shard(call.reply(), shard));
+        call.reply().array(shards, shard -> shard(call.reply(), shard));
     }
 
     /**
@@ -55,8 +54,7 @@ final class ShardsReply {
             reply.integer(range.last());
         }
         reply.bulk("nodes");
-        reply.array(nodes.size());
-        nodes.forEach(node -> node(reply, node));
+        reply.array(nodes, node -> node(reply, node));
         if (withId) {
             text(reply, "id", nodes.get(0).shardId);
         }

@@ -41,8 +41,7 @@ final class SlotMigrations {
     }
 
     void write(ReplyWriter reply) {
-        reply.array(jobs.size());
-        jobs.forEach(job -> job.write(reply));
+        reply.array(jobs, job -> job.write(reply));
     }
 
     private void add(Migration job) {

@@ -39,7 +39,7 @@ final class SlotStatsReply {
         } else if (Arguments.is(args[2], "orderby")) {
             write(call.reply(), ordered(args));
         } else {
-            throw ClusterArguments.subcommandSyntax(args[1]);
+            throw CommandError.subcommandSyntax("cluster", args[1]);
         }
     }
 
@@ -77,12 +77,7 @@ final class SlotStatsReply {
     }
 
     private static long limit(byte[] argument) {
-        long limit;
-        try {
-            limit = Arguments.integer(argument);
-        } catch (CommandError noNumber) {
-            limit = 0;
-        }
+        long limit = Arguments.integerOr(argument, 0);
         if (limit < 1 || limit > HashSlot.COUNT) {
             throw new CommandError("ERR Limit has to lie in between 1 and 16384 (maximum number of slots).");
         }

@@ -10,6 +10,7 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.data.command.CommandError;
 
 /** The commands of replication, from clients and from replicas. */
 final class ReplicationCommands {
@@ -114,42 +115,31 @@ final class ReplicationCommands {
             if (option.equals("getack")) {
                 return;
             }
-            if (!introduces(call, option, text(call, i + 1))) {
-                return;
-            }
+            introduce(call.client(), option, text(call, i + 1));
         }
         call.reply().ok();
     }
 
-    /** @return false after an error reply */
-    private boolean introduces(CommandCall call, String option, String value) {
-        AttachedReplica replica = replicas.introduce(call.client());
+    private void introduce(Client client, String option, String value) {
+        AttachedReplica replica = replicas.introduce(client);
         switch (option) {
-            case "listening-port":
+            case "listening-port" -> {
                 long port = number(value);
                 if (port < 0 || port > 65535) {
-                    call.reply().error("ERR value is not an integer or out of range");
-                    return false;
+                    throw CommandError.notAnInteger();
                 }
                 replica.listeningPort = (int) port;
-                return true;
-            case "ip-address":
+            }
+            case "ip-address" -> {
                 if (value.length() > 255) {
-                    call.reply()
-                            .error("ERR REPLCONF ip-address provided by replica instance is too long: " + value.length()
-                                    + " bytes");
-                    return false;
+                    throw new CommandError("ERR REPLCONF ip-address provided by replica instance is too long: "
+                            + value.length() + " bytes");
                 }
                 replica.announcedIp = value;
-                return true;
-            case "capa":
-                replica.understandsNewIds |= value.equalsIgnoreCase("psync2");
-                return true;
-            case "version":
-                return true;
-            default:
-                call.reply().error("ERR Unrecognized REPLCONF option: " + option);
-                return false;
+            }
+            case "capa" -> replica.understandsNewIds |= value.equalsIgnoreCase("psync2");
+            case "version" -> {}
+            default -> throw new CommandError("ERR Unrecognized REPLCONF option: " + option);
         }
     }
 

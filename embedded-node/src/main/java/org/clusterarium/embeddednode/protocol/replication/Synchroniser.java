@@ -7,6 +7,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.data.persistence.DatasetImage;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
@@ -42,12 +43,12 @@ final class Synchroniser {
         node.log(LogLevel.NOTICE, "Replica " + replica.name() + " asks for synchronization");
         boolean psync = call.args()[0].length == 5;
         if (psync && continuePartially(call, replica)) {
-            node.stats().partialSynchronisation();
+            node.stats().add(Count.SYNC_PARTIAL_OK, 1);
         } else {
             if (psync && !wantsEverything(call.args()[1])) {
-                node.stats().refusedPartialSynchronisation();
+                node.stats().add(Count.SYNC_PARTIAL_ERR, 1);
             }
-            node.stats().fullSynchronisation();
+            node.stats().add(Count.SYNC_FULL, 1);
             sendEverything(call.reply(), replica, psync);
         }
     }

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.data.command.Arguments;
-import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 
@@ -114,10 +113,6 @@ final class InfoReading {
     }
 
     private static long number(@Nullable String text, long otherwise) {
-        try {
-            return text == null ? otherwise : Arguments.integer(Arguments.bytes(text.trim()));
-        } catch (CommandError e) {
-            return otherwise;
-        }
+        return text == null ? otherwise : Arguments.integerOr(Arguments.bytes(text.trim()), otherwise);
     }
 }

@@ -14,8 +14,7 @@ final class InstanceReports {
     }
 
     void writeAll(ReplyWriter reply, Collection<? extends Instance> instances) {
-        reply.array(instances.size());
-        instances.forEach(instance -> write(reply, instance));
+        reply.array(instances, instance -> write(reply, instance));
     }
 
     void write(ReplyWriter reply, Instance instance) {

@@ -34,8 +34,7 @@ final class ScriptCommands {
             long untilStart = job.startAt - sentinel.now();
             reply.map(5);
             reply.bulk("argv");
-            reply.array(job.command.size());
-            job.command.forEach(reply::bulk);
+            reply.array(job.command, reply::bulk);
             reply.field("flags", job.running ? "running" : "scheduled");
             reply.field("pid", Long.toString(job.processId));
             reply.bulk(job.running ? "run-time" : "run-delay");

@@ -56,7 +56,7 @@ final class SentinelCommands {
         rows.add(command("sentinel|info-cache", this::infoCache));
         rows.add(command("sentinel|failover", this::failover));
         rows.add(command("sentinel|reset", this::reset));
-        rows.add(command("sentinel|help", SentinelHelp::write));
+        rows.add(HelpCommand.of("sentinel", SentinelHelp.TEXT));
         return rows;
     }
 

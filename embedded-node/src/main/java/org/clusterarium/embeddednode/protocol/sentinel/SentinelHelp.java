@@ -1,10 +1,8 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
-import org.clusterarium.embeddednode.core.CommandCall;
-
 /** SENTINEL HELP. */
 final class SentinelHelp {
-    private static final String TEXT = """
+    static final String TEXT = """
             SENTINEL <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
             CKQUORUM <master-name>
                 Check if the current Sentinel configuration is able to reach the quorum
@@ -57,12 +55,4 @@ final class SentinelHelp {
             """;
 
     private SentinelHelp() {}
-
-    static void write(CommandCall call) {
-        String[] lines = TEXT.split("\n");
-        call.reply().array(lines.length);
-        for (String line : lines) {
-            call.reply().simple(line);
-        }
-    }
 }

@@ -123,7 +123,7 @@ final class SettingCommands {
     private void config(CommandCall call) {
         byte[][] args = call.args();
         if (args.length == 4 && Arguments.is(args[2], "get")) {
-            Glob pattern = new Glob(Arguments.bytes(Arguments.text(args[3]).toLowerCase(Locale.ROOT)));
+            Glob pattern = new Glob(Arguments.bytes(Arguments.lowerCase(args[3])));
             Map<String, String> chosen = new LinkedHashMap<>();
             globals.shown().forEach((name, value) -> {
                 if (pattern.matches(Arguments.bytes(name))) {

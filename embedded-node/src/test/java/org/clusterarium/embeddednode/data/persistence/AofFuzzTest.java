@@ -21,7 +21,7 @@ import org.clusterarium.embeddednode.core.StoredDataset.AofPart;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.rdb.Mutations;
 import org.clusterarium.embeddednode.node.NodeFactory;
-import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
+import org.clusterarium.embeddednode.node.NodeParts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,7 +103,7 @@ class AofFuzzTest {
         ConfigStore config = new ConfigStore();
         config.set(Directives.APPENDONLY, true);
         return NodeFactory.create(
-                new NodeBoot(config, 42, null, HostFacts.NONE, 1_700_000_000_000_000L), new StandardParts());
+                new NodeBoot(config, 42, null, HostFacts.NONE, 1_700_000_000_000_000L), NodeParts.STANDARD);
     }
 
     private static List<Effect> load(NodeCore core, byte[] file) {

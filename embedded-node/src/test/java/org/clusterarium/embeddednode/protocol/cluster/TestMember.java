@@ -17,7 +17,6 @@ import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.ReplicationService;
 import org.clusterarium.embeddednode.node.NodeFactory;
-import org.clusterarium.embeddednode.node.NodeFactory.StandardParts;
 import org.clusterarium.embeddednode.node.NodeParts;
 import org.clusterarium.embeddednode.resp.RequestDecoder;
 import org.clusterarium.model.trace.TraceEvent;
@@ -140,7 +139,7 @@ final class TestMember implements NodeParts {
 
     @Override
     public PersistenceService persistence(NodeEnvironment environment) {
-        return new StandardParts().persistence(environment);
+        return NodeParts.STANDARD.persistence(environment);
     }
 
     @Override
