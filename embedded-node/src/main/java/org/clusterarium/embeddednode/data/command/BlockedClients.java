@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * longest waiting client first; a command that still finds nothing goes on waiting.
  */
 public final class BlockedClients {
-    private static final String BECAME_REPLICA =
+    /** The error that ends the wait of a client when its master becomes a replica. */
+    public static final String BECAME_REPLICA =
             "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)";
 
     private final NodeEnvironment node;

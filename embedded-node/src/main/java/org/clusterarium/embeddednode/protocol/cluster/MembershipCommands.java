@@ -7,7 +7,6 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.protocol.bus.BusAddress;
-import org.clusterarium.embeddednode.resp.Decimal;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
@@ -44,10 +43,7 @@ final class MembershipCommands {
     }
 
     private static long port(byte[] argument, String which) {
-        if (!Decimal.isLong(argument)) {
-            throw new CommandError("ERR Invalid TCP " + which + " port specified: " + Arguments.text(argument));
-        }
-        return Decimal.toLong(argument);
+        return Arguments.integer(argument, "ERR Invalid TCP " + which + " port specified: " + Arguments.text(argument));
     }
 
     private static boolean isPort(long port) {

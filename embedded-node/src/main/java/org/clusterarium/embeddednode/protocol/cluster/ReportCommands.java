@@ -1,5 +1,7 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
+import static org.clusterarium.embeddednode.data.command.InfoSections.field;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -35,28 +37,28 @@ final class ReportCommands {
     void info(CommandCall call) {
         Tally tally = state.tally();
         StringBuilder text = new StringBuilder(512);
-        line(text, "cluster_state", state.ok ? "ok" : "fail");
-        line(text, "cluster_slots_assigned", tally.assignedSlots());
-        line(text, "cluster_slots_ok", tally.assignedSlots() - tally.suspectedSlots() - tally.failedSlots());
-        line(text, "cluster_slots_pfail", tally.suspectedSlots());
-        line(text, "cluster_slots_fail", tally.failedSlots());
+        field(text, "cluster_state", state.ok ? "ok" : "fail");
+        field(text, "cluster_slots_assigned", tally.assignedSlots());
+        field(text, "cluster_slots_ok", tally.assignedSlots() - tally.suspectedSlots() - tally.failedSlots());
+        field(text, "cluster_slots_pfail", tally.suspectedSlots());
+        field(text, "cluster_slots_fail", tally.failedSlots());
         if (state.config(Directives.ANSWER_AS).isValkey()) {
             countNodes(text);
         }
-        line(text, "cluster_known_nodes", state.nodes().size());
-        line(text, "cluster_size", state.size);
-        line(text, "cluster_current_epoch", Long.toUnsignedString(state.currentEpoch));
-        line(text, "cluster_my_epoch", Long.toUnsignedString(state.myself.effectiveEpoch()));
+        field(text, "cluster_known_nodes", state.nodes().size());
+        field(text, "cluster_size", state.size);
+        field(text, "cluster_current_epoch", Long.toUnsignedString(state.currentEpoch));
+        field(text, "cluster_my_epoch", Long.toUnsignedString(state.myself.effectiveEpoch()));
         state.counters.appendTo(text);
-        line(text, "total_cluster_links_buffer_limit_exceeded", 0);
+        field(text, "total_cluster_links_buffer_limit_exceeded", 0);
         call.reply().verbatim(text.toString());
     }
 
     private void countNodes(StringBuilder text) {
-        line(text, "cluster_nodes_pfail", count(node -> node.isSuspected() && !node.isFailed()));
-        line(text, "cluster_nodes_fail", count(KnownNode::isFailed));
-        line(text, "cluster_voting_nodes_pfail", count(node -> votes(node) && node.isSuspected() && !node.isFailed()));
-        line(text, "cluster_voting_nodes_fail", count(node -> votes(node) && node.isFailed()));
+        field(text, "cluster_nodes_pfail", count(node -> node.isSuspected() && !node.isFailed()));
+        field(text, "cluster_nodes_fail", count(KnownNode::isFailed));
+        field(text, "cluster_voting_nodes_pfail", count(node -> votes(node) && node.isSuspected() && !node.isFailed()));
+        field(text, "cluster_voting_nodes_fail", count(node -> votes(node) && node.isFailed()));
     }
 
     private static boolean votes(KnownNode node) {
@@ -65,10 +67,6 @@ final class ReportCommands {
 
     private long count(Predicate<KnownNode> which) {
         return state.nodes().stream().filter(which).count();
-    }
-
-    private static void line(StringBuilder text, String name, Object value) {
-        text.append(name).append(':').append(value).append("\r\n");
     }
 
     void links(CommandCall call) {
@@ -88,18 +86,12 @@ final class ReportCommands {
     private static void link(ReplyWriter reply, ClusterLink link) {
         KnownNode node = link.node;
         reply.map(6);
-        reply.bulk("direction");
-        reply.bulk(link.inbound ? "from" : "to");
-        reply.bulk("node");
-        reply.bulk(node == null ? "" : node.id.value());
-        reply.bulk("create-time");
-        reply.integer(link.createdMillis);
-        reply.bulk("events");
-        reply.bulk("r");
-        reply.bulk("send-buffer-allocated");
-        reply.integer(0);
-        reply.bulk("send-buffer-used");
-        reply.integer(0);
+        reply.field("direction", link.inbound ? "from" : "to");
+        reply.field("node", node == null ? "" : node.id.value());
+        reply.field("create-time", link.createdMillis);
+        reply.field("events", "r");
+        reply.field("send-buffer-allocated", 0);
+        reply.field("send-buffer-used", 0);
     }
 
     void keySlot(CommandCall call) {

@@ -56,7 +56,7 @@ final class ShardsReply {
         reply.bulk("nodes");
         reply.array(nodes, node -> node(reply, node));
         if (withId) {
-            text(reply, "id", nodes.get(0).shardId);
+            reply.field("id", nodes.get(0).shardId);
         }
     }
 
@@ -64,20 +64,20 @@ final class ShardsReply {
         boolean isSecured = state.config(Directives.TLS.cluster);
         boolean hasBothPorts = isSecured && node.address.otherPort() != 0;
         reply.map(FIELDS + (node.hostname.isEmpty() ? 0 : 1) + (hasBothPorts ? 1 : 0));
-        text(reply, "id", node.id.value());
+        reply.field("id", node.id.value());
         if (hasBothPorts) {
-            number(reply, "port", node.address.otherPort());
+            reply.field("port", node.address.otherPort());
         }
-        number(reply, isSecured ? "tls-port" : "port", node.address.port());
-        text(reply, "ip", node.address.ip());
-        text(reply, "endpoint", Endpoints.preferred(state, node));
+        reply.field(isSecured ? "tls-port" : "port", node.address.port());
+        reply.field("ip", node.address.ip());
+        reply.field("endpoint", Endpoints.preferred(state, node));
         if (!node.hostname.isEmpty()) {
-            text(reply, "hostname", node.hostname);
+            reply.field("hostname", node.hostname);
         }
         long offset = node.equals(state.myself) ? state.env.replication().offset() : node.offset;
-        text(reply, "role", node.isReplica() ? "replica" : "master");
-        number(reply, "replication-offset", offset);
-        text(reply, "health", health(node, offset));
+        reply.field("role", node.isReplica() ? "replica" : "master");
+        reply.field("replication-offset", offset);
+        reply.field("health", health(node, offset));
     }
 
     private static String health(KnownNode node, long offset) {
@@ -85,15 +85,5 @@ final class ShardsReply {
             return "fail";
         }
         return node.isReplica() && offset == 0 ? "loading" : "online";
-    }
-
-    private static void text(ReplyWriter reply, String name, String value) {
-        reply.bulk(name);
-        reply.bulk(value);
-    }
-
-    private static void number(ReplyWriter reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
     }
 }

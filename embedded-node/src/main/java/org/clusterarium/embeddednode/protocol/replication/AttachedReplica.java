@@ -18,7 +18,10 @@ final class AttachedReplica {
 
     /** What it announced, else where it connects from. */
     String ip() {
-        return announcedIp.isEmpty() ? Addresses.host(client.remoteAddress()) : announcedIp;
+        String address = client.remoteAddress();
+        int colon = address.lastIndexOf(':');
+        String host = colon < 0 ? address : address.substring(0, colon);
+        return announcedIp.isEmpty() ? host : announcedIp;
     }
 
     /** {@code ip:port} for the log ({@code replicationGetSlaveName}). */
@@ -28,15 +31,5 @@ final class AttachedReplica {
 
     long lagSeconds(long nowMillis) {
         return (nowMillis - acknowledgedAtMillis) / 1000;
-    }
-
-    /** Parts of {@code ip:port} texts. */
-    static final class Addresses {
-        private Addresses() {}
-
-        static String host(String address) {
-            int colon = address.lastIndexOf(':');
-            return colon < 0 ? address : address.substring(0, colon);
-        }
     }
 }

@@ -20,8 +20,7 @@ final class ConnectingState implements MasterLinkState {
     @Override
     public void tick() {
         if (follower.timedOut(sinceMillis)) {
-            follower.log(LogLevel.WARNING, "Timeout connecting to the MASTER...");
-            follower.abandon();
+            follower.fail("Timeout connecting to the MASTER...");
         }
     }
 

@@ -42,8 +42,7 @@ final class HandshakeState implements MasterLinkState {
             accept(line);
         }
         if (follower.isIn(this) && lines.size() > LONGEST_LINE) {
-            follower.log(LogLevel.WARNING, "Too long line from MASTER during the handshake");
-            follower.abandon();
+            follower.fail("Too long line from MASTER during the handshake");
         }
     }
 
@@ -63,8 +62,7 @@ final class HandshakeState implements MasterLinkState {
                 || reply.startsWith("-NOPERM")
                 || reply.startsWith("-ERR operation not permitted");
         if (!acceptable) {
-            follower.log(LogLevel.WARNING, "Error reply to PING from master: '" + reply + "'");
-            follower.abandon();
+            follower.fail("Error reply to PING from master: '" + reply + "'");
             return;
         }
         follower.log(LogLevel.NOTICE, "Master replied to PING, replication can continue...");
@@ -99,8 +97,7 @@ final class HandshakeState implements MasterLinkState {
 
     private void authReply(String reply) {
         if (reply.startsWith("-")) {
-            follower.log(LogLevel.WARNING, "Unable to AUTH to MASTER: " + reply);
-            follower.abandon();
+            follower.fail("Unable to AUTH to MASTER: " + reply);
         }
     }
 
@@ -154,8 +151,7 @@ final class HandshakeState implements MasterLinkState {
         String[] words = reply.split(" ");
         long offset = words.length == 3 ? offset(words[2]) : -1;
         if (offset < 0 || words[1].length() != ReplicationHistory.NO_ID.length()) {
-            follower.log(LogLevel.WARNING, "Master replied with wrong +FULLRESYNC syntax.");
-            follower.abandon();
+            follower.fail("Master replied with wrong +FULLRESYNC syntax.");
             return;
         }
         follower.log(LogLevel.NOTICE, "Full resync from master: " + words[1] + ":" + offset);
@@ -173,8 +169,7 @@ final class HandshakeState implements MasterLinkState {
 
     private void partialResync(String reply) {
         if (!follower.canContinue()) {
-            follower.log(LogLevel.WARNING, "Unexpected reply to PSYNC from master: " + reply);
-            follower.abandon();
+            follower.fail("Unexpected reply to PSYNC from master: " + reply);
             return;
         }
         follower.log(LogLevel.NOTICE, "Successful partial resynchronization with master.");
@@ -206,8 +201,7 @@ final class HandshakeState implements MasterLinkState {
     @Override
     public void tick() {
         if (follower.timedOut(lastIoMillis)) {
-            follower.log(LogLevel.WARNING, "Timeout connecting to the MASTER...");
-            follower.abandon();
+            follower.fail("Timeout connecting to the MASTER...");
         }
     }
 

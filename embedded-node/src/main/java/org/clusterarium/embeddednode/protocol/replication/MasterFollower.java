@@ -216,7 +216,13 @@ final class MasterFollower {
         }
     }
 
-    /** Gives up this connection; the next attempt comes after a pause. */
+    /** Gives up this connection with a warning; the next attempt comes after a pause. */
+    void fail(String warning) {
+        log(LogLevel.WARNING, warning);
+        abandon();
+    }
+
+    /** As {@link #fail}, without a warning. */
     void abandon() {
         closeLink();
     }
@@ -259,8 +265,7 @@ final class MasterFollower {
         try {
             FullSynchronisation.load(node, image);
         } catch (RdbFormatException e) {
-            log(LogLevel.WARNING, "Failed trying to load the MASTER synchronization DB from socket: " + e.getMessage());
-            abandon();
+            fail("Failed trying to load the MASTER synchronization DB from socket: " + e.getMessage());
             return;
         }
         replicas.disconnectAll();

@@ -50,9 +50,7 @@ final class StreamState implements MasterLinkState {
             }
             transaction = null;
         } catch (MalformedCommandException e) {
-            follower.log(
-                    LogLevel.WARNING, "Protocol error (" + e.getMessage() + ") from the MASTER's replication stream");
-            follower.abandon();
+            follower.fail("Protocol error (" + e.getMessage() + ") from the MASTER's replication stream");
         }
     }
 

@@ -60,7 +60,7 @@ final class TransferState implements MasterLinkState {
             return;
         }
         if (line.startsWith("-")) {
-            fail("MASTER aborted replication with an error: " + line.substring(1));
+            follower.fail("MASTER aborted replication with an error: " + line.substring(1));
         } else if (line.startsWith("$EOF:") && line.length() == MARK_LENGTH + 5) {
             mark = line.substring(5).getBytes(StandardCharsets.ISO_8859_1);
             follower.log(
@@ -68,13 +68,13 @@ final class TransferState implements MasterLinkState {
         } else if (line.startsWith("$")) {
             expected = length(line.substring(1));
             if (expected < 0) {
-                fail("Bad length of the MASTER's bulk payload: " + line);
+                follower.fail("Bad length of the MASTER's bulk payload: " + line);
                 return;
             }
             follower.log(
                     LogLevel.NOTICE, "MASTER <-> REPLICA sync: receiving " + expected + " bytes from master to parser");
         } else {
-            fail("Bad protocol from MASTER, the first byte is not '$' (we received '" + line
+            follower.fail("Bad protocol from MASTER, the first byte is not '$' (we received '" + line
                     + "'), are you sure the host and port are right?");
         }
     }
@@ -100,7 +100,7 @@ final class TransferState implements MasterLinkState {
 
     private void append(byte[] bytes) {
         if ((long) filled + bytes.length > LONGEST_IMAGE) {
-            fail("The MASTER's dataset is larger than " + LONGEST_IMAGE + " bytes");
+            follower.fail("The MASTER's dataset is larger than " + LONGEST_IMAGE + " bytes");
             return;
         }
         if (image.length - filled < bytes.length) {
@@ -120,11 +120,6 @@ final class TransferState implements MasterLinkState {
         return -1;
     }
 
-    private void fail(String text) {
-        follower.log(LogLevel.WARNING, text);
-        follower.abandon();
-    }
-
     /** Bytes of the image so far. */
     long read() {
         return filled;
@@ -142,8 +137,9 @@ final class TransferState implements MasterLinkState {
     @Override
     public void tick() {
         if (follower.timedOut(lastIoMillis)) {
-            fail("Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout'"
-                    + " parameter in redis.conf to a larger value.");
+            follower.fail(
+                    "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout'"
+                            + " parameter in redis.conf to a larger value.");
         }
     }
 

@@ -2,9 +2,11 @@ package org.clusterarium.embeddednode.protocol.replication;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
+import org.clusterarium.embeddednode.data.command.BlockedClients;
 import org.jspecify.annotations.Nullable;
 
 /** Clients blocked in WAIT ({@code waitCommand}, {@code processClientsWaitingReplicas}). */
@@ -66,13 +68,8 @@ final class WaitingClients {
 
     /** The node becomes a replica: no client can wait for its replicas any more ({@code disconnectAllBlockedClients}). */
     void abortAll() {
-        for (Waiting one : java.util.List.copyOf(waiting.values())) {
-            waiting.remove(one.client().id());
-            one.client()
-                    .reply()
-                    .error(
-                            "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)");
-            node.clients().unblock(one.client());
+        for (Waiting one : List.copyOf(waiting.values())) {
+            end(one.client(), BlockedClients.BECAME_REPLICA);
         }
     }
 
