@@ -13,7 +13,6 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.CommandLog;
@@ -21,7 +20,6 @@ import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
-import org.jspecify.annotations.Nullable;
 
 /** The command log: when, what redis-cli would be told, what came of it; the selected line can be copied. */
 public final class CommandLogView extends VBox {
@@ -40,18 +38,11 @@ public final class CommandLogView extends VBox {
         clock = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", texts.locale()).withZone(ZoneId.systemDefault());
         getStyleClass().add("command-log");
         Parts.style(this, CommandLogView.class, "CommandLog.css");
-        CheckBox polls = new CheckBox(texts.get("polls"));
-        polls.setId("log-polls");
-        polls.selectedProperty().bindBidirectional(viewModel.polls());
-        Button copy = new Button(texts.get("copy"));
-        copy.setId("log-copy");
+        CheckBox polls = Parts.check("log-polls", texts.get("polls"), viewModel.polls());
+        Button copy = Parts.shrinkingButton("log-copy", texts.get("copy"), this::copy);
         copy.disableProperty()
                 .bind(list.getSelectionModel().selectedItemProperty().isNull());
-        copy.setOnAction(event -> copy(list.getSelectionModel().getSelectedItem()));
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        HBox bar = new HBox(polls, gap, copy);
-        bar.getStyleClass().add("command-log-bar");
+        HBox bar = Parts.row("command-log-bar", polls, Parts.gap(), copy);
         list.setId("log-list");
         Spoken.name(list, texts.get("title"));
         Label none = Parts.label(texts.get("none"), "muted");
@@ -85,7 +76,8 @@ public final class CommandLogView extends VBox {
         }
     }
 
-    private static void copy(CommandLog.@Nullable Entry entry) {
+    private void copy() {
+        CommandLog.Entry entry = list.getSelectionModel().getSelectedItem();
         if (entry != null) {
             Clip.copy(entry.line());
         }
@@ -93,18 +85,14 @@ public final class CommandLogView extends VBox {
 
     /** Time, line, outcome. */
     private final class EntryCell extends ListCell<CommandLog.Entry> {
-        private final Label time = Parts.label("", "command-log-time");
+        private final Label time = Parts.fixedLabel("", "command-log-time");
         private final Label line = Parts.label("", "command-log-line");
         private final Label outcome = Parts.label("", "command-log-outcome");
         private final HBox row;
 
         EntryCell() {
-            time.setMinWidth(Region.USE_PREF_SIZE);
             line.setMinWidth(0);
-            Region gap = new Region();
-            HBox.setHgrow(gap, Priority.ALWAYS);
-            row = new HBox(time, line, gap, outcome);
-            row.getStyleClass().add("command-log-row");
+            row = Parts.row("command-log-row", time, line, Parts.gap(), outcome);
             setPrefWidth(0);
         }
 

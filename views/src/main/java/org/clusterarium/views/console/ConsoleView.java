@@ -20,7 +20,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.console.CommandInfo;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -32,7 +31,6 @@ import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.Messages;
-import org.jspecify.annotations.Nullable;
 
 /** The page on which a person types commands for one node or all. The column at the right describes the command that is being typed. */
 public final class ConsoleView extends StackPane {
@@ -76,10 +74,8 @@ public final class ConsoleView extends StackPane {
         Spoken.name(line, texts.get("prompt"));
         HBox.setHgrow(line, Priority.ALWAYS);
         agree = button("agree", viewModel::agree);
-        waiting = new HBox(question, agree, button("cancel", viewModel::cancel));
-        waiting.getStyleClass().add("console-waiting");
-        VBox body = new VBox(output, waiting, line);
-        body.getStyleClass().add("console");
+        waiting = Parts.row("console-waiting", question, agree, button("cancel", viewModel::cancel));
+        VBox body = Parts.column("console", output, waiting, line);
         VBox.setVgrow(output, Priority.ALWAYS);
         page = new PageView(body, language);
         json = toggle("json");
@@ -101,14 +97,10 @@ public final class ConsoleView extends StackPane {
     }
 
     private Button button(String id, Runnable action) {
-        Button button = new Button(texts.get(id));
-        button.setId("console-" + id);
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> {
+        return Parts.button("console-" + id, texts.get(id), () -> {
             action.run();
             line.requestFocus();
         });
-        return button;
     }
 
     private ToggleButton toggle(String id) {
@@ -121,17 +113,8 @@ public final class ConsoleView extends StackPane {
     private void tools() {
         nodes.setId("console-node");
         Spoken.name(nodes, texts.get("node"));
-        nodes.setConverter(new StringConverter<>() {
-            @Override
-            public String toString(@Nullable Optional<NodeAddress> node) {
-                return node == null ? "" : node.map(NodeAddress::hostAndPort).orElse(texts.get("all"));
-            }
-
-            @Override
-            public Optional<NodeAddress> fromString(String text) {
-                return Optional.empty();
-            }
-        });
+        nodes.setConverter(
+                Parts.names(node -> node.map(NodeAddress::hostAndPort).orElse(texts.get("all"))));
         nodes.setOnShowing(event -> offerNodes());
         nodes.valueProperty().bindBidirectional(viewModel.target());
         ToggleButton text = toggle("text");
@@ -144,9 +127,8 @@ public final class ConsoleView extends StackPane {
             }
             writeAll();
         });
-        HBox formats = new HBox(text, json);
-        formats.getStyleClass().add("arrangements");
-        page.tools(nodes, formats, PageView.gap(), button("clear", viewModel::clear));
+        HBox formats = Parts.row("arrangements", text, json);
+        page.tools(nodes, formats, Parts.gap(), button("clear", viewModel::clear));
     }
 
     private void offerNodes() {
@@ -266,8 +248,7 @@ public final class ConsoleView extends StackPane {
         }
         described = name;
         Fields fields = new Fields();
-        VBox content = new VBox(fields);
-        content.getStyleClass().add("page-column-content");
+        VBox content = Parts.column("page-column-content", fields);
         if (command.isPresent()) {
             add(fields, "summary", command.get().summary());
             add(fields, "arguments", command.get().arguments());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.ServerConsole;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** Sends what a person types to one node or to all, one command at a time, and keeps the answers. */
@@ -52,8 +54,7 @@ public final class ConsoleViewModel {
     private final ReadOnlyObjectWrapper<CommandTable> table = new ReadOnlyObjectWrapper<>(CommandTable.EMPTY);
     private Optional<ServerConsole.Sent> sent = Optional.empty();
     private boolean isLearned;
-    /** Answers to earlier commands are not shown any more. */
-    private int number;
+    private final LatestRequest request;
 
     /** A part of the output. */
     public sealed interface Entry {
@@ -93,6 +94,7 @@ public final class ConsoleViewModel {
     public ConsoleViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
+        request = new LatestRequest(windowThread);
         moment.deployment().subscribe(shown -> {
             forget();
             output.clear();
@@ -127,7 +129,7 @@ public final class ConsoleViewModel {
     }
 
     public ConnectionMode mode() {
-        return moment.deployment().get().map(Deployment::mode).orElse(ConnectionMode.OBSERVE);
+        return moment.mode();
     }
 
     /** Called once per frame while the page is shown. */
@@ -265,29 +267,21 @@ public final class ConsoleViewModel {
         });
     }
 
-    /** What is done with the answers, on the thread of the window. */
-    private interface Reader {
-        void read(List<JoinedAnswer> answers);
-    }
-
-    private void run(String line, NodeCommand command, List<NodeAddress> nodes, Reader reader) {
-        int own = ++number;
+    private void run(String line, NodeCommand command, List<NodeAddress> nodes, Consumer<List<JoinedAnswer>> then) {
         state.set(new State.Running(line));
         ServerConsole.Sent underWay = console().orElseThrow().send(nodes, command, table.get());
         sent = Optional.of(underWay);
-        underWay.replies()
-                .whenComplete((replies, failure) -> windowThread.execute(() -> {
-                    if (own != number) {
-                        return;
-                    }
+        request.await(
+                underWay.replies(),
+                replies -> {
                     sent = Optional.empty();
-                    if (failure == null) {
-                        reader.read(JoinedAnswer.of(replies));
-                    } else {
-                        state.set(new State.Ready());
-                        add(new Entry.Problem(Failures.message(failure)));
-                    }
-                }));
+                    then.accept(JoinedAnswer.of(replies));
+                },
+                failure -> {
+                    sent = Optional.empty();
+                    state.set(new State.Ready());
+                    add(new Entry.Problem(Failures.message(failure)));
+                });
     }
 
     /** Ends a command that takes long, or does not send the one that waits for consent. */
@@ -300,7 +294,7 @@ public final class ConsoleViewModel {
     }
 
     private void forget() {
-        number++;
+        request.cancel();
         sent.ifPresent(ServerConsole.Sent::cancel);
         sent = Optional.empty();
         state.set(new State.Ready());

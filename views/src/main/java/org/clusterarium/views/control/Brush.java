@@ -135,6 +135,15 @@ public final class Brush {
         return width;
     }
 
+    /** Writes a word in a box with round ends and without an edge. */
+    public void tag(GraphicsContext graphics, String word, WordPlaces.Box box, Token ink, Color surface) {
+        graphics.setFill(surface);
+        graphics.fillRoundRect(box.left(), box.top(), box.width(), box.height(), box.height(), box.height());
+        graphics.setFill(palette.color(ink));
+        double middle = box.top() + box.height() / 2;
+        text(graphics, word, box.left() + box.width() / 2, middle, Lettering.BADGE, TextAlignment.CENTER);
+    }
+
     /** A regular polygon around a point, its first corner turned by so many degrees from the right. */
     public static void polygon(
             GraphicsContext graphics, double x, double y, double radius, int corners, double turnDegrees, Color fill) {

@@ -1,20 +1,61 @@
 package org.clusterarium.views.control;
 
 import java.util.List;
+import java.util.function.Predicate;
+import javafx.event.EventTarget;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ProgressIndicator;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /** What all dialogs over the window share. */
 public final class Dialogs {
     private Dialogs() {}
 
-    /** Gives a dialog their styles: {@code dialog-veil}, {@code dialog-box}, {@code dialog-title}, {@code dialog-progress}. */
-    public static void dress(Parent dialog) {
+    /** Makes a layer the veil of a dialog, and gives its parts the styles of all dialogs, such as {@code dialog-title}. */
+    public static void dress(Parent dialog, String id) {
+        dialog.setId(id);
+        dialog.getStyleClass().add("dialog-veil");
         Parts.style(dialog, Dialogs.class, "Dialog.css");
+    }
+
+    /** The surface of a dialog, as high as its parts. */
+    public static VBox box(Node... parts) {
+        VBox box = Parts.column("dialog-box", parts);
+        box.setMaxHeight(Region.USE_PREF_SIZE);
+        return box;
+    }
+
+    /** A wheel that turns while the dialog waits; screen readers tell its name. */
+    public static ProgressIndicator progress(String name) {
+        ProgressIndicator wheel = new ProgressIndicator();
+        wheel.getStyleClass().add("dialog-progress");
+        wheel.setAccessibleText(name);
+        return wheel;
+    }
+
+    /** Runs an action when the user presses Esc in the dialog. */
+    public static void onEscape(Parent dialog, Runnable action) {
+        onKey(dialog, event -> event.getCode() == KeyCode.ESCAPE, action);
+    }
+
+    /** Runs an action when the user presses Enter in one of these controls. */
+    public static void onEnter(Parent dialog, Predicate<EventTarget> controls, Runnable action) {
+        onKey(dialog, event -> event.getCode() == KeyCode.ENTER && controls.test(event.getTarget()), action);
+    }
+
+    private static void onKey(Parent dialog, Predicate<KeyEvent> key, Runnable action) {
+        dialog.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (key.test(event)) {
+                action.run();
+                event.consume();
+            }
+        });
     }
 
     /** Makes a layer over the window a dialog: screen readers tell its title, and the Tab key goes round in it. */

@@ -1,7 +1,9 @@
 package org.clusterarium.views.control;
 
 import javafx.application.Platform;
+import javafx.beans.property.IntegerProperty;
 import javafx.scene.control.Spinner;
+import javafx.util.Subscription;
 
 /** A number that can be typed: as in other fields, what is typed after Tab takes the place of what was there. */
 public final class NumberSpinner extends Spinner<Integer> {
@@ -14,5 +16,16 @@ public final class NumberSpinner extends Spinner<Integer> {
                 Platform.runLater(getEditor()::selectAll);
             }
         });
+    }
+
+    /** Shows a value, and sets it to what the user chooses. */
+    public Subscription bindTo(IntegerProperty value) {
+        return Subscription.combine(
+                value.subscribe(number -> getValueFactory().setValue(number.intValue())),
+                valueProperty().subscribe(number -> {
+                    if (number != null) {
+                        value.set(number);
+                    }
+                }));
     }
 }

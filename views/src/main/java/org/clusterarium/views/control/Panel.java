@@ -9,15 +9,13 @@ import javafx.scene.layout.VBox;
 
 /** A surface with a title row; things after the title are pushed to both ends of the row. */
 public final class Panel extends VBox {
-    private final HBox header = new HBox();
+    private final HBox header = Parts.row("panel-header");
     private final Region spacer = new Region();
 
     /** @param content grows with the panel */
     public Panel(String title, Node content) {
         getStyleClass().add("panel");
-        Label label = Parts.label(title, "panel-title");
-        label.setMinWidth(Region.USE_PREF_SIZE);
-        header.getStyleClass().add("panel-header");
+        Label label = Parts.fixedLabel(title, "panel-title");
         HBox.setHgrow(spacer, Priority.ALWAYS);
         header.getChildren().addAll(label, spacer);
         VBox.setVgrow(content, Priority.ALWAYS);

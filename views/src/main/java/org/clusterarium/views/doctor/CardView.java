@@ -43,15 +43,14 @@ final class CardView extends VBox {
     private static final int MOST_LINKS = 2;
 
     CardView(DoctorReport.Card card, Messages texts, Way way) {
-        SeverityStyle look = SeverityStyle.of(card.severity());
+        DoctorReport.Condition condition = DoctorReport.Condition.of(card.severity());
         getStyleClass().add("doctor-card");
-        Pill.setTone(this, look.tone());
-        FontIcon icon = look.icon();
+        Pill.setTone(this, condition.tone);
+        FontIcon icon = new FontIcon(condition.icon);
         icon.getStyleClass().add("doctor-mark");
         LinkedTitle what = new LinkedTitle(card.what(), ways(card, texts, way.selection()));
         HBox.setHgrow(what, Priority.ALWAYS);
-        HBox title = new HBox(icon, what);
-        title.getStyleClass().add("doctor-title");
+        HBox title = Parts.row("doctor-title", icon, what);
         Label why = Parts.paragraph(card.why(), "muted", "small");
         getChildren().addAll(title, why);
         for (String fact : card.evidence()) {

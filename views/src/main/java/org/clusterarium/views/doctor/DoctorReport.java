@@ -6,6 +6,7 @@ import org.clusterarium.model.check.Finding.Severity;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.Pill.Tone;
 
 /**
  * A diagnosis in words.
@@ -41,14 +42,26 @@ public record DoctorReport(
         return new DoctorReport(state, other, areas, cards, accepted, silent, left, isRepairable);
     }
 
-    /** How an area is. */
+    /** How an area or a finding is. Each has a shape and a tone: never colour alone. */
     public enum Condition {
-        FINE,
-        NOTE,
-        WARNING,
-        ERROR,
+        FINE("mdi2c-check-circle-outline", Tone.OK),
+        NOTE("mdi2i-information-outline", Tone.INFO),
+        WARNING("mdi2a-alert-outline", Tone.WARN),
+        ERROR("mdi2a-alert-octagon-outline", Tone.DANGER),
         /** There was no examination. */
-        UNSEEN
+        UNSEEN("mdi2h-help-circle-outline", Tone.MUTED);
+
+        final String icon;
+        final Tone tone;
+
+        Condition(String icon, Tone tone) {
+            this.icon = icon;
+            this.tone = tone;
+        }
+
+        static Condition of(Severity severity) {
+            return valueOf(severity.name());
+        }
     }
 
     /** An area and its condition, in a word and in a sentence. */

@@ -9,7 +9,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -34,7 +33,7 @@ public final class DoctorView extends VBox {
     private final Button examine;
     private final ProgressBar progress = new ProgressBar(ProgressBar.INDETERMINATE_PROGRESS);
     private final Label failure = Parts.paragraph("", "obstacle");
-    private final VBox content = new VBox();
+    private final VBox content = Parts.column("doctor-list");
     private final Label operating;
     private final Subscription updates;
 
@@ -48,20 +47,16 @@ public final class DoctorView extends VBox {
         setId("doctor");
         getStyleClass().add("doctor");
         Parts.style(this, DoctorView.class, "Doctor.css");
-        examine = new Button(texts.get("examine"), new FontIcon("mdi2r-refresh"));
-        examine.setId("doctor-examine");
-        examine.getStyleClass().add("compact");
-        examine.setMinWidth(USE_PREF_SIZE);
+        examine = Parts.button(
+                "doctor-examine", texts.get("examine"), new FontIcon("mdi2r-refresh"), this::examine, "compact");
         examine.setTooltip(new Tooltip(texts.get("examine.help")));
 
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        HBox head = new HBox(title, examine);
-        head.getStyleClass().add("doctor-head");
+        HBox head = Parts.row("doctor-head", title, examine);
         progress.setMaxWidth(Double.MAX_VALUE);
         progress.setAccessibleText(texts.get("examining"));
         failure.setId("doctor-failure");
-        content.getStyleClass().add("doctor-list");
         operating = Parts.paragraph(texts.get("operating"), "muted", "small");
         getChildren().setAll(head, progress, failure, operating, content);
         updates = viewModel.state().subscribe(this::show);
@@ -76,12 +71,17 @@ public final class DoctorView extends VBox {
         viewModel.pulse();
     }
 
+    /** The button is not disabled meanwhile, because it would lose the focus. */
+    private void examine() {
+        if (!viewModel.state().get().isExamining()) {
+            viewModel.examine();
+        }
+    }
+
     private void show(DoctorViewModel.State state) {
         // looks that the user did not ask for must not move what is being read
         Parts.show(progress, state.isExamining() && state.report().isEmpty());
         Parts.show(operating, state.isOperating());
-        // a button that is disabled loses the focus
-        examine.setOnAction(state.isExamining() ? null : event -> viewModel.examine());
         title.setText(
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
         failure.setText(state.failure()
@@ -141,18 +141,14 @@ public final class DoctorView extends VBox {
     }
 
     private Node accepted(DoctorReport.Accepted risk) {
-        Button undo = new Button(texts.get("accepted.undo"));
-        undo.getStyleClass().addAll("compact", "doctor-undo");
-        undo.setMinWidth(USE_PREF_SIZE);
-        undo.setOnAction(event -> viewModel.takeBack(risk.kind()));
+        Button undo = Parts.button(
+                texts.get("accepted.undo"), () -> viewModel.takeBack(risk.kind()), "compact", "doctor-undo");
         VBox words = new VBox(Parts.paragraph(risk.what()));
         if (!risk.reason().isEmpty()) {
             words.getChildren().add(muted(texts.get("accepted.reason", risk.reason())));
         }
         HBox.setHgrow(words, Priority.ALWAYS);
-        HBox line = new HBox(words, undo);
-        line.getStyleClass().add("doctor-head");
-        return line;
+        return Parts.row("doctor-head", words, undo);
     }
 
     private static Label muted(String text) {
@@ -164,15 +160,10 @@ public final class DoctorView extends VBox {
         AreasView(List<DoctorReport.AreaLine> areas) {
             setId("doctor-areas");
             getStyleClass().add("doctor-areas");
-            ColumnConstraints mark = new ColumnConstraints();
-            mark.setMinWidth(USE_PREF_SIZE);
-            ColumnConstraints words = new ColumnConstraints();
-            words.setHgrow(Priority.ALWAYS);
-            getColumnConstraints().setAll(mark, words);
+            Parts.namesAndValues(this);
             for (DoctorReport.AreaLine line : areas) {
-                SeverityStyle look = SeverityStyle.of(line.condition());
-                FontIcon icon = look.icon();
-                Pill.setTone(icon, look.tone());
+                FontIcon icon = new FontIcon(line.condition().icon);
+                Pill.setTone(icon, line.condition().tone);
                 Label text = Parts.paragraph(line.name() + ": " + line.text(), "small");
                 GridPane.setValignment(icon, VPos.TOP);
                 addRow(getRowCount(), icon, text);

@@ -27,6 +27,7 @@ import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -56,7 +57,6 @@ public final class HealthViewModel {
     private final AnswerTimes answers;
     private final Supplier<Optional<OperationState>> operation;
     private final Supplier<Optional<Connections>> connections;
-    private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<Standing>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Seen> seen = new ReadOnlyObjectWrapper<>(Seen.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
@@ -64,12 +64,12 @@ public final class HealthViewModel {
     private Optional<DeploymentSnapshot> judged = Optional.empty();
     private Executor background = Runnable::run;
     private boolean isChecking;
-    private int checksAsked;
+    private final LatestRequest checking;
     private boolean isOperating;
     private boolean isAttended;
     private long sinceJudgedMicros;
     private long sinceLookMicros;
-    private int question;
+    private final LatestRequest looking;
 
     /**
      * @param operation tells where the operation under way stands, empty while there is none
@@ -86,7 +86,8 @@ public final class HealthViewModel {
         this.answers = answers;
         this.operation = operation;
         this.connections = connections;
-        this.windowThread = windowThread;
+        checking = new LatestRequest(windowThread);
+        looking = new LatestRequest(windowThread);
         moment.deployment().subscribe(another -> forget());
     }
 
@@ -145,23 +146,18 @@ public final class HealthViewModel {
             judge(now);
             return;
         }
-        int asked = ++question;
         List<Finding> strays = judge.latest().map(Examination::strayKeys).orElse(List.of());
         boolean countsKeys = isAttended || !strays.isEmpty();
         seen.set(new Seen(seen.get().diagnosis(), true, Optional.empty()));
-        port.get()
-                .survey(countsKeys ? Set.of(Measure.KEYS) : Set.of())
-                .thenApply(survey -> Examination.of(survey, countsKeys, strays))
-                .whenComplete((found, failure) -> windowThread.execute(() -> {
-                    if (asked == question) {
-                        looked(now, Optional.ofNullable(found), failure == null ? "" : Failures.message(failure));
-                    }
-                }));
-    }
-
-    /** What the user has decided about the deployment shown. */
-    Allowance allowance() {
-        return moment.deployment().get().map(this::allowance).orElse(Allowance.NONE);
+        looking.await(
+                port.get()
+                        .survey(countsKeys ? Set.of(Measure.KEYS) : Set.of())
+                        .thenApply(survey -> Examination.of(survey, countsKeys, strays)),
+                found -> {
+                    judge.looked(now, found);
+                    looked(Optional.empty());
+                },
+                failure -> looked(Optional.of(Failures.message(failure))));
     }
 
     /** Changes that; for a saved connection it is remembered. */
@@ -188,8 +184,8 @@ public final class HealthViewModel {
     }
 
     private void forget() {
-        question++;
-        checksAsked++;
+        looking.cancel();
+        checking.cancel();
         isChecking = false;
         judged = Optional.empty();
         judge.forget();
@@ -198,7 +194,7 @@ public final class HealthViewModel {
     }
 
     private Optional<Operations> port() {
-        return moment.live().get() ? moment.deployment().get().flatMap(Deployment::operations) : Optional.empty();
+        return moment.live().get() ? moment.operations() : Optional.empty();
     }
 
     private boolean isJudgementDue(DeploymentSnapshot now) {
@@ -226,9 +222,8 @@ public final class HealthViewModel {
         return sinceLookMicros >= (countsAnew ? HealthJudge.REST_MICROS : judge.pauseMicros(now, state));
     }
 
-    private void looked(DeploymentSnapshot then, Optional<Examination> found, String failure) {
-        found.ifPresent(one -> judge.looked(then, one));
-        seen.set(new Seen(seen.get().diagnosis(), false, found.isPresent() ? Optional.empty() : Optional.of(failure)));
+    private void looked(Optional<String> failure) {
+        seen.set(new Seen(seen.get().diagnosis(), false, failure));
         judge(moment.snapshot().get());
     }
 
@@ -238,24 +233,23 @@ public final class HealthViewModel {
         moment.deployment().get().ifPresent(shown -> {
             Supplier<HealthJudge.Checked> checks =
                     judge.checks(now, shown, moment.live().get());
-            int asked = ++checksAsked;
+            checking.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
-                CompletableFuture.supplyAsync(checks, background)
-                        .whenComplete((checked, failure) -> windowThread.execute(() -> {
-                            if (asked == checksAsked) {
-                                isChecking = false;
-                                // a failure happens again here, where the window tells of it
-                                tell(failure == null ? checked : checks.get(), now, shown);
-                            }
-                        }));
+                // a failure happens again on the window's thread, where the window tells of it
+                checking.await(
+                        CompletableFuture.supplyAsync(checks, background),
+                        checked -> tell(() -> checked, now, shown),
+                        failure -> tell(checks, now, shown));
             } else {
-                tell(checks.get(), now, shown);
+                tell(checks, now, shown);
             }
         });
     }
 
-    private void tell(HealthJudge.Checked checked, DeploymentSnapshot now, Deployment shown) {
+    private void tell(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
+        isChecking = false;
+        HealthJudge.Checked checked = checks.get();
         Map<Finding, Long> slow = new LinkedHashMap<>();
         answers.slowness()
                 .forEach((node, slowness) -> slow.put(

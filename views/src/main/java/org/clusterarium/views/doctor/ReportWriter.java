@@ -128,7 +128,7 @@ final class ReportWriter {
         List<Finding> findings = diagnosis.of(area);
         String name = texts.get("area." + area.name());
         if (!findings.isEmpty()) {
-            Condition worst = Condition.valueOf(findings.getFirst().severity().name());
+            Condition worst = Condition.of(findings.getFirst().severity());
             return new AreaLine(area, worst, name, texts.get("area.findings", findings.size()));
         }
         if (diagnosis.unsettled().contains(area)) {

@@ -7,6 +7,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
 /** Accepts a risk: a link that opens a field for the reason. */
@@ -20,22 +21,17 @@ final class RiskForm extends VBox {
         reason.setPromptText(texts.get("accept.reason"));
         reason.getStyleClass().add("doctor-reason");
         HBox.setHgrow(reason, Priority.ALWAYS);
-        Button confirm = new Button(texts.get("accept.do"));
-        confirm.getStyleClass().addAll("compact", "doctor-accept-do");
-        confirm.setMinWidth(USE_PREF_SIZE);
-        confirm.disableProperty().bind(reason.textProperty().map(String::isBlank));
-        confirm.setOnAction(event -> {
+        Runnable send = () -> {
             // an open form keeps the findings from changing
             getChildren().setAll(open);
             accept.accept(reason.getText());
-        });
+        };
+        Button confirm = Parts.button(texts.get("accept.do"), send, "compact", "doctor-accept-do");
+        confirm.disableProperty().bind(reason.textProperty().map(String::isBlank));
         reason.setOnAction(event -> confirm.fire());
-        Button cancel = new Button(texts.get("accept.cancel"));
-        cancel.getStyleClass().addAll("compact", "flat");
-        cancel.setMinWidth(USE_PREF_SIZE);
-        cancel.setOnAction(event -> getChildren().setAll(open));
-        HBox form = new HBox(reason, confirm, cancel);
-        form.getStyleClass().add("doctor-head");
+        Button cancel =
+                Parts.button(texts.get("accept.cancel"), () -> getChildren().setAll(open), "compact", "flat");
+        HBox form = Parts.row("doctor-head", reason, confirm, cancel);
         open.setOnAction(event -> {
             getChildren().setAll(form);
             reason.requestFocus();

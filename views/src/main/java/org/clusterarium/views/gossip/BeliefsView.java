@@ -56,8 +56,7 @@ public final class BeliefsView extends StackPane implements FrameView {
         readout.setTextId("belief-readout");
         StackPane picture = new StackPane(canvas, empty);
         VBox.setVgrow(picture, Priority.ALWAYS);
-        VBox body = new VBox(readout, picture);
-        body.getStyleClass().add("beliefs-body");
+        VBox body = Parts.column("beliefs-body", readout, picture);
         panel = new Panel(texts.get("title"), body);
         panel.addAfterTitle(stopwatch);
         getChildren().add(panel);

@@ -35,10 +35,6 @@ public final class BeliefsViewModel {
         return moment;
     }
 
-    public SelectionViewModel selection() {
-        return selection;
-    }
-
     /** The cell under the pointer. */
     public ObjectProperty<Optional<Cell>> hovered() {
         return hovered;

@@ -8,8 +8,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.control.TreeCell;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
@@ -29,14 +27,14 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
 
     private final Messages messages;
     private final Quantities quantities;
-    private final Label hostName = Parts.label("", "host-name");
-    private final Label hostState = Parts.label("", "host-state");
+    private final Label hostName = Parts.fixedLabel("", "host-name");
+    private final Label hostState = Parts.fixedLabel("", "host-state");
     private final FittingLabel address = new FittingLabel("host-address");
     private final HBox hostLine;
     private final NodeGlyph glyph = new NodeGlyph();
-    private final Label port = Parts.label("", "node-port");
+    private final Label port = Parts.fixedLabel("", "node-port");
     private final FittingLabel detail = new FittingLabel("node-detail");
-    private final Label badge = new Label();
+    private final Label badge = Parts.fixedLabel("");
     private final HBox nodeLine;
     private Subscription changes = Subscription.EMPTY;
 
@@ -46,24 +44,8 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
         getStyleClass().add("hosts-cell");
         // as wide as the tree and no wider: the detail is cut, never scrolled away
         setPrefWidth(0);
-        hostName.setMinWidth(Region.USE_PREF_SIZE);
-        hostState.setMinWidth(Region.USE_PREF_SIZE);
-        hostLine = line(hostName, hostState, gap(), address);
-        port.setMinWidth(Region.USE_PREF_SIZE);
-        badge.setMinWidth(Region.USE_PREF_SIZE);
-        nodeLine = line(glyph, port, detail, gap(), badge);
-    }
-
-    private static HBox line(javafx.scene.Node... parts) {
-        HBox line = new HBox(parts);
-        line.getStyleClass().add("hosts-line");
-        return line;
-    }
-
-    private static Region gap() {
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
+        hostLine = Parts.row("hosts-line", hostName, hostState, Parts.gap(), address);
+        nodeLine = Parts.row("hosts-line", glyph, port, detail, Parts.gap(), badge);
     }
 
     @Override
@@ -74,10 +56,7 @@ final class HostsTreeCell extends TreeCell<TreeLine> {
         setDisclosureNode(null);
         setText(null);
         if (empty || line == null) {
-            pseudoClassStateChanged(HOST, false);
-            pseudoClassStateChanged(KILLED, false);
-            pseudoClassStateChanged(DOWN, false);
-            pseudoClassStateChanged(LAGGING, false);
+            List.of(HOST, KILLED, DOWN, LAGGING).forEach(state -> pseudoClassStateChanged(state, false));
             setGraphic(null);
             setAccessibleText(null);
         } else {

@@ -157,20 +157,14 @@ public final class HostsTreeView extends TreeView<TreeLine> {
     private void show(List<HostBranch> branches) {
         ObservableList<TreeItem<TreeLine>> hosts = getRoot().getChildren();
         List<String> wanted = branches.stream().flatMap(HostsTreeView::keys).toList();
-        List<String> present = hosts.stream()
-                .flatMap(host -> Stream.concat(Stream.of(host), host.getChildren().stream()))
-                .map(item -> item.getValue().key())
-                .toList();
-        synchronising = true;
-        try {
+        List<String> present = items().map(item -> item.getValue().key()).toList();
+        synchronise(() -> {
             if (!wanted.equals(present)) {
                 hosts.setAll(branches.stream().map(this::item).toList());
             } else {
                 refresh(branches, hosts);
             }
-        } finally {
-            synchronising = false;
-        }
+        });
         selectFromOutside();
     }
 
@@ -207,8 +201,7 @@ public final class HostsTreeView extends TreeView<TreeLine> {
         if (synchronising || item == null) {
             return;
         }
-        synchronising = true;
-        try {
+        synchronise(() -> {
             switch (item.getValue().row().get()) {
                 case TreeRow.HostRow host -> {
                     selection.node().set(Optional.empty());
@@ -219,37 +212,37 @@ public final class HostsTreeView extends TreeView<TreeLine> {
                     selection.node().set(Optional.of(node.id()));
                 }
             }
-        } finally {
-            synchronising = false;
-        }
+        });
     }
 
     private void selectFromOutside() {
         if (synchronising) {
             return;
         }
-        synchronising = true;
-        try {
-            Optional<String> wanted = selection
+        synchronise(() -> {
+            selection
                     .node()
                     .get()
                     .map(id -> "node " + id)
-                    .or(() -> selection.host().get().map(name -> "host " + name));
-            Optional<TreeItem<TreeLine>> item = wanted.flatMap(this::find);
-            if (item.isPresent()) {
-                getSelectionModel().select(item.get());
-            } else {
-                getSelectionModel().clearSelection();
-            }
+                    .or(() -> selection.host().get().map(name -> "host " + name))
+                    .flatMap(key -> items().filter(item -> item.getValue().key().equals(key))
+                            .findFirst())
+                    .ifPresentOrElse(getSelectionModel()::select, getSelectionModel()::clearSelection);
+        });
+    }
+
+    private Stream<TreeItem<TreeLine>> items() {
+        return getRoot().getChildren().stream()
+                .flatMap(host -> Stream.concat(Stream.of(host), host.getChildren().stream()));
+    }
+
+    /** Changes one of the two selections, without an echo from the other. */
+    private void synchronise(Runnable change) {
+        synchronising = true;
+        try {
+            change.run();
         } finally {
             synchronising = false;
         }
-    }
-
-    private Optional<TreeItem<TreeLine>> find(String key) {
-        return getRoot().getChildren().stream()
-                .flatMap(host -> Stream.concat(Stream.of(host), host.getChildren().stream()))
-                .filter(item -> item.getValue().key().equals(key))
-                .findFirst();
     }
 }

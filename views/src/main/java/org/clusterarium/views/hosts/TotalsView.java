@@ -63,8 +63,7 @@ public final class TotalsView extends VBox {
 
     private Label addRow(String key) {
         Label name = Parts.label(messages.get("totals." + key), "totals-name");
-        Label value = Parts.label("", "totals-value");
-        value.setMinWidth(USE_PREF_SIZE);
+        Label value = Parts.fixedLabel("", "totals-value");
         grid.addRow(values.size(), name, value);
         return value;
     }

@@ -9,14 +9,13 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.TabStops;
@@ -28,7 +27,7 @@ import org.clusterarium.views.words.Messages;
 /** The inspector: label and value of every field, each value selectable and each section copyable. */
 public final class InspectorView extends ScrollPane {
     private final Messages messages;
-    private final VBox content = new VBox();
+    private final VBox content = Parts.column("inspector-content");
     private final SectionBox node;
     private final SectionBox slot;
     private final Label empty;
@@ -40,17 +39,14 @@ public final class InspectorView extends ScrollPane {
         this.messages = messages;
         node = new SectionBox();
         slot = new SectionBox();
-        empty = new Label(messages.get("empty"));
+        empty = Parts.label(messages.get("empty"), "muted");
         empty.setWrapText(true);
-        empty.getStyleClass().add("muted");
         getStyleClass().add("inspector");
         Parts.style(this, InspectorView.class, "Inspector.css");
-        content.getStyleClass().add("inspector-content");
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        updates = Subscription.combine(
-                viewModel.node().subscribe(value -> update()), viewModel.slot().subscribe(value -> update()));
+        updates = Changes.follow(this::update, viewModel.node(), viewModel.slot());
     }
 
     public void dispose() {
@@ -62,11 +58,7 @@ public final class InspectorView extends ScrollPane {
         node.show(viewModel.node().get());
         slot.show(viewModel.slot().get());
         List<javafx.scene.Node> wanted = new ArrayList<>();
-        if (viewModel.node().get().isEmpty()) {
-            wanted.add(empty);
-        } else {
-            wanted.add(node);
-        }
+        wanted.add(viewModel.node().get().isEmpty() ? empty : node);
         if (viewModel.slot().get().isPresent()) {
             wanted.add(slot);
         }
@@ -87,11 +79,7 @@ public final class InspectorView extends ScrollPane {
             getStyleClass().add("inspector-section");
             grid.getStyleClass().add("inspector-grid");
             TabStops.join(grid);
-            ColumnConstraints names = new ColumnConstraints();
-            names.setMinWidth(Region.USE_PREF_SIZE);
-            ColumnConstraints texts = new ColumnConstraints();
-            texts.setHgrow(Priority.ALWAYS);
-            grid.getColumnConstraints().setAll(names, texts);
+            Parts.namesAndValues(grid);
             Button copy = new Button(messages.get("copyAll"));
             copy.getStyleClass().add("small");
             copy.setMinWidth(Region.USE_PREF_SIZE);
@@ -102,10 +90,7 @@ public final class InspectorView extends ScrollPane {
                 copy.setText(messages.get("copied"));
                 confirmed.playFromStart();
             }));
-            Region gap = new Region();
-            HBox.setHgrow(gap, Priority.ALWAYS);
-            HBox head = new HBox(title, gap, copy);
-            head.getStyleClass().add("inspector-head");
+            HBox head = Parts.row("inspector-head", title, Parts.gap(), copy);
             getChildren().setAll(head, grid);
         }
 

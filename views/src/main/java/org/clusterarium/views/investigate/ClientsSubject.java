@@ -9,7 +9,6 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.investigate.ClosedConnections;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.text.Failures;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
@@ -42,7 +41,7 @@ public final class ClientsSubject implements Subject {
         close.setWrapText(true);
         Hint.explain(close, texts.get("close.help"));
         close.setOnAction(event -> {
-            if (isObserving()) {
+            if (moment.mode() == ConnectionMode.OBSERVE) {
                 tell.accept(false, texts.get("close.observing"));
             } else if (close.isDefaultButton()) {
                 close.setDisable(true);
@@ -56,17 +55,8 @@ public final class ClientsSubject implements Subject {
         return List.of(close);
     }
 
-    private boolean isObserving() {
-        return moment.deployment()
-                .get()
-                .filter(shown -> shown.mode() != ConnectionMode.OBSERVE)
-                .isEmpty();
-    }
-
     private void close(String who) {
-        moment.deployment()
-                .get()
-                .flatMap(Deployment::operations)
+        moment.operations()
                 .ifPresent(port -> port.investigate(
                                 nodes -> nodes.close(nodes.clients(false).called(who)))
                         .whenComplete((done, failure) -> tell.accept(

@@ -13,11 +13,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -30,6 +27,7 @@ import org.clusterarium.views.investigate.Report.Arrangement;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
+import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -47,7 +45,7 @@ public final class InvestigationView extends StackPane {
     private final DateTimeFormatter clock;
     private final ResultTable table;
     private final PageView page;
-    private final HBox arrangements = new HBox();
+    private final Segments<Arrangement> arrangements;
     private final TextField filter = new TextField();
     private final Subscription updates;
     private Optional<Arrangement> chosen = Optional.empty();
@@ -78,7 +76,10 @@ public final class InvestigationView extends StackPane {
         table = new ResultTable(words);
         page = new PageView(table, language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
-        arrangements.getStyleClass().add("arrangements");
+        arrangements = new Segments<>("result-", one -> texts.get("arrangement." + one), one -> {
+            chosen = Optional.of(one);
+            arrange(true);
+        });
         filter.setId("result-filter");
         filter.setMinWidth(USE_PREF_SIZE);
         filter.setPrefColumnCount(7);
@@ -93,7 +94,7 @@ public final class InvestigationView extends StackPane {
         save.setText(texts.get("save"));
         List<Node> tools = new ArrayList<>(List.of(arrangements));
         tools.addAll(subject.tools(viewModel::ask));
-        tools.addAll(List.of(filter, PageView.gap(), refresh, save));
+        tools.addAll(List.of(filter, Parts.gap(), refresh, save));
         tools.stream().map(Region.class::cast).forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
         page.tools(tools.toArray(Node[]::new));
         getChildren().setAll(page);
@@ -159,28 +160,7 @@ public final class InvestigationView extends StackPane {
     /** Lets the user choose where there is more than one arrangement. */
     private void offer(List<Arrangement> all) {
         chosen = chosen.filter(all::contains).or(() -> Optional.of(all.getFirst()));
-        if (arrangements.getChildren().stream().map(Node::getUserData).toList().equals(all)) {
-            return;
-        }
-        ToggleGroup group = new ToggleGroup();
-        arrangements
-                .getChildren()
-                .setAll(all.stream()
-                        .map(one -> {
-                            ToggleButton button = new ToggleButton(texts.get("arrangement." + one));
-                            button.setId("result-" + one);
-                            button.setUserData(one);
-                            button.setToggleGroup(group);
-                            button.setMinWidth(USE_PREF_SIZE);
-                            button.setSelected(chosen.equals(Optional.of(one)));
-                            button.setOnAction(event -> {
-                                button.setSelected(true);
-                                chosen = Optional.of(one);
-                                arrange(true);
-                            });
-                            return button;
-                        })
-                        .toList());
+        arrangements.offer(all, chosen.orElseThrow());
         Parts.show(arrangements, all.size() > 1);
     }
 
@@ -203,8 +183,7 @@ public final class InvestigationView extends StackPane {
     private void showDetails(Row row) {
         Fields fields = new Fields();
         row.describe(words, 0, fields::add);
-        VBox content = new VBox(fields);
-        content.getStyleClass().add("page-column-content");
+        VBox content = Parts.column("page-column-content", fields);
         content.getChildren().addAll(subject.about(row));
         page.showDetails(texts.get("details"), content);
     }

@@ -9,6 +9,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** Asks all nodes the same every few seconds while its page is shown. */
@@ -17,13 +18,11 @@ public final class InvestigationViewModel {
     static final long REST_MICROS = 10_000_000;
 
     private final MomentViewModel moment;
-    private final Executor windowThread;
+    private final LatestRequest request;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Subscription updates;
-    private Function<Investigator, Report> question;
+    private final Function<Investigator, Report> question;
     private long restMicros;
-    /** Answers to earlier questions are not shown any more. */
-    private int number;
 
     /**
      * What the page shows.
@@ -42,23 +41,17 @@ public final class InvestigationViewModel {
         }
     }
 
-    /** @param question what is asked at first; it runs on another thread */
+    /** @param question what is asked; it runs on another thread */
     public InvestigationViewModel(
             MomentViewModel moment, Executor windowThread, Function<Investigator, Report> question) {
         this.moment = moment;
-        this.windowThread = windowThread;
+        request = new LatestRequest(windowThread);
         this.question = question;
         updates = moment.deployment().subscribe(shown -> forget());
     }
 
     public ReadOnlyObjectProperty<State> state() {
         return state.getReadOnlyProperty();
-    }
-
-    /** Asks something else from now on. */
-    public void choose(Function<Investigator, Report> other) {
-        question = other;
-        ask();
     }
 
     /** Asks now. */
@@ -79,7 +72,7 @@ public final class InvestigationViewModel {
     }
 
     private void forget() {
-        number++;
+        request.cancel();
         restMicros = 0;
         state.set(State.NOTHING);
     }
@@ -87,28 +80,20 @@ public final class InvestigationViewModel {
     private void ask(boolean isWanted) {
         Optional<Deployment> asked = moment.deployment().get();
         asked.flatMap(Deployment::operations).ifPresent(port -> {
-            int own = ++number;
             state.set(state.get().asking(isWanted));
-            port.investigate(question)
-                    .whenComplete((report, failure) -> windowThread.execute(() -> {
-                        if (own == number) {
-                            restMicros = REST_MICROS;
-                            state.set(
-                                    failure == null
-                                            ? new State(
-                                                    Optional.of(report),
-                                                    asked.get().nowMicros(),
-                                                    false,
-                                                    isWanted,
-                                                    Optional.empty())
-                                            : new State(
-                                                    state.get().report(),
-                                                    state.get().asOfMicros(),
-                                                    false,
-                                                    isWanted,
-                                                    Optional.of(Failures.message(failure))));
-                        }
-                    }));
+            request.await(
+                    port.investigate(question),
+                    report -> show(Optional.of(report), asked.get().nowMicros(), isWanted, Optional.empty()),
+                    failure -> show(
+                            state.get().report(),
+                            state.get().asOfMicros(),
+                            isWanted,
+                            Optional.of(Failures.message(failure))));
         });
+    }
+
+    private void show(Optional<Report> report, long asOfMicros, boolean isWanted, Optional<String> failure) {
+        restMicros = REST_MICROS;
+        state.set(new State(report, asOfMicros, false, isWanted, failure));
     }
 }

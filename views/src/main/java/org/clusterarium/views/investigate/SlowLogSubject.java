@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
-import javafx.util.StringConverter;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.SlowCommand;
@@ -66,17 +66,13 @@ public final class SlowLogSubject implements Subject {
     @Override
     public List<Node> tools(Runnable again) {
         ChoiceBox<Arguments> arguments =
-                new Choice<>(List.of(Arguments.values()), one -> texts.get("arguments." + one));
-        arguments.setId("slowlog-arguments");
-        Spoken.name(arguments, texts.get("arguments.name"));
+                choice("arguments", List.of(Arguments.values()), one -> texts.get("arguments." + one));
         Hint.explain(arguments, texts.get("arguments.help"));
         arguments.valueProperty().subscribe((before, now) -> {
             shown = now;
             again.run();
         });
-        ChoiceBox<Integer> period = new Choice<>(PERIODS_MINUTES, this::period);
-        period.setId("slowlog-period");
-        Spoken.name(period, texts.get("period.name"));
+        ChoiceBox<Integer> period = choice("period", PERIODS_MINUTES, this::period);
         period.valueProperty().subscribe((before, now) -> {
             minutes = now;
             again.run();
@@ -134,21 +130,13 @@ public final class SlowLogSubject implements Subject {
     }
 
     /** A choice among a few, with the first one chosen. */
-    private static final class Choice<T> extends ChoiceBox<T> {
-        Choice(List<T> all, java.util.function.Function<T, String> name) {
-            getItems().setAll(all);
-            setValue(all.getFirst());
-            setConverter(new StringConverter<>() {
-                @Override
-                public String toString(T one) {
-                    return one == null ? "" : name.apply(one);
-                }
-
-                @Override
-                public T fromString(String text) {
-                    throw new UnsupportedOperationException("Names are not typed");
-                }
-            });
-        }
+    private <T> ChoiceBox<T> choice(String name, List<T> all, Function<T, String> names) {
+        ChoiceBox<T> box = new ChoiceBox<>();
+        box.setId("slowlog-" + name);
+        Spoken.name(box, texts.get(name + ".name"));
+        box.getItems().setAll(all);
+        box.setValue(all.getFirst());
+        box.setConverter(Parts.names(names));
+        return box;
     }
 }

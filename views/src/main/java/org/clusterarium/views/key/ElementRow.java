@@ -36,8 +36,7 @@ final class ElementRow extends VBox {
     }
 
     private void show() {
-        HBox line = new HBox();
-        line.getStyleClass().add("key-line");
+        HBox line = Parts.row("key-line");
         if (type != KeyType.STRING && type != KeyType.SET) {
             line.getChildren().add(name());
         }
@@ -64,8 +63,7 @@ final class ElementRow extends VBox {
     }
 
     private Button button(String id, String icon, Runnable action) {
-        Button button = Parts.button("key-" + id, "", new FontIcon(icon), action);
-        button.getStyleClass().addAll("flat", "icon-button");
+        Button button = Parts.button("key-" + id, "", new FontIcon(icon), action, "flat", "icon-button");
         button.setAccessibleText(texts.get(id));
         Hint.explain(button, texts.get(id));
         return button;
@@ -83,8 +81,7 @@ final class ElementRow extends VBox {
         save.setOnAction(event -> change.ifPresent(put -> put.accept(Optional.of(text.getText()))));
         Button cancel = new Button(texts.get("cancel"));
         cancel.setOnAction(event -> show());
-        HBox buttons = new HBox(save, cancel);
-        buttons.getStyleClass().add("key-actions");
+        HBox buttons = Parts.row("key-actions", save, cancel);
         getChildren().setAll(text, buttons);
         if (type != KeyType.STRING) {
             getChildren().addFirst(name());

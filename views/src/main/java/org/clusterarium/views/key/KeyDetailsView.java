@@ -19,7 +19,6 @@ import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
-import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -27,7 +26,6 @@ import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.key.KeyDetailsViewModel.Shown;
 import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.page.Fields;
-import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.KeyWords;
 import org.clusterarium.views.words.Messages;
 
@@ -81,8 +79,7 @@ public final class KeyDetailsView extends VBox {
     private void addNote(Shown key) {
         key.failure().map(words::problem).ifPresent(why -> getChildren().add(note(why)));
         key.made().ifPresent(made -> {
-            HBox line = new HBox(note(words.done(made.change(), made.done())));
-            line.getStyleClass().add("key-actions");
+            HBox line = Parts.row("key-actions", note(words.done(made.change(), made.done())));
             if (made.done().undo().isPresent()) {
                 line.getChildren().add(button("undo", viewModel::undo));
             }
@@ -120,7 +117,8 @@ public final class KeyDetailsView extends VBox {
     }
 
     private void addActions(KeyDetails details) {
-        HBox actions = new HBox(
+        HBox actions = Parts.row(
+                "key-actions",
                 button("expire", () -> type("expire.prompt", "", this::expire)),
                 button(
                         "rename",
@@ -134,7 +132,6 @@ public final class KeyDetailsView extends VBox {
                                 texts.get("delete.sure", details.key().name()),
                                 "delete",
                                 () -> viewModel.change(new KeyChange.Delete(false)))));
-        actions.getStyleClass().add("key-actions");
         getChildren().add(actions);
         if (!getChildren().contains(form)) {
             getChildren().add(form);
@@ -157,11 +154,7 @@ public final class KeyDetailsView extends VBox {
 
     /** Lets the user type a text below the buttons. */
     private void type(String prompt, String text, Consumer<String> then) {
-        TextField field = new TextField(text);
-        field.setId("key-text");
-        field.setPromptText(texts.get(prompt));
-        Spoken.name(field, texts.get(prompt));
-        field.setOnAction(event -> then.accept(field.getText()));
+        TextField field = field("key-text", prompt, text, then);
         HBox.setHgrow(field, Priority.ALWAYS);
         fill(field, button("save", () -> then.accept(field.getText())));
         field.requestFocus();
@@ -178,9 +171,11 @@ public final class KeyDetailsView extends VBox {
     }
 
     private void fill(Node what, Button action) {
-        HBox line =
-                new HBox(what, action, button("cancel", () -> form.getChildren().clear()));
-        line.getStyleClass().add("key-actions");
+        HBox line = Parts.row(
+                "key-actions",
+                what,
+                action,
+                button("cancel", () -> form.getChildren().clear()));
         form.getChildren().setAll(line);
     }
 
@@ -197,8 +192,7 @@ public final class KeyDetailsView extends VBox {
             }
         });
         Hint.explain(reveal, texts.get("show.help"));
-        HBox head = new HBox(heading, PageView.gap(), reveal);
-        head.getStyleClass().add("key-head");
+        HBox head = Parts.row("key-head", heading, Parts.gap(), reveal);
         getChildren().add(head);
         content.ifPresent(all -> {
             VBox rows = new VBox();
@@ -218,17 +212,17 @@ public final class KeyDetailsView extends VBox {
             }
             if (facts.size() > all.elements().size()
                     && !texts.get("find." + facts.type()).isEmpty()) {
-                getChildren().add(finder(facts.type()));
+                getChildren().add(field("key-find", "find." + facts.type(), "", viewModel::find));
             }
         });
     }
 
-    private TextField finder(KeyType type) {
-        TextField field = new TextField();
-        field.setId("key-find");
-        field.setPromptText(texts.get("find." + type));
-        Spoken.name(field, texts.get("find." + type));
-        field.setOnAction(event -> viewModel.find(field.getText()));
+    private TextField field(String id, String prompt, String text, Consumer<String> onEnter) {
+        TextField field = new TextField(text);
+        field.setId(id);
+        field.setPromptText(texts.get(prompt));
+        Spoken.name(field, texts.get(prompt));
+        field.setOnAction(event -> onEnter.accept(field.getText()));
         return field;
     }
 }

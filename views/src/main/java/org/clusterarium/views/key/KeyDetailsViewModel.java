@@ -14,7 +14,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
@@ -75,11 +74,7 @@ public final class KeyDetailsViewModel {
                     isRevealed = false;
                     close();
                 }),
-                moment.snapshot()
-                        .subscribe(now -> canChange.set(moment.deployment()
-                                .get()
-                                .filter(deployment -> deployment.mode() != ConnectionMode.OBSERVE)
-                                .isPresent())));
+                moment.snapshot().subscribe(now -> canChange.set(moment.mode() != ConnectionMode.OBSERVE)));
     }
 
     public void dispose() {
@@ -107,7 +102,7 @@ public final class KeyDetailsViewModel {
      * @param name as servers and people write it, see {@link KeyId}
      */
     public void open(String name, int database) {
-        if (isProduction()) {
+        if (moment.isProduction()) {
             isRevealed = false;
         }
         open(Shown.of(new KeyId(name, database), Optional.empty()));
@@ -125,14 +120,6 @@ public final class KeyDetailsViewModel {
 
     private void show(KeyDetails details, Optional<KeyContent> content) {
         shown.set(shown.get().map(now -> now.with(details, content)));
-    }
-
-    private boolean isProduction() {
-        return moment.deployment()
-                .get()
-                .flatMap(Deployment::remote)
-                .filter(remote -> remote.settings().label() == ConnectionLabel.PROD)
-                .isPresent();
     }
 
     public void close() {

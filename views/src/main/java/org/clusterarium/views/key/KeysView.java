@@ -13,6 +13,7 @@ import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
@@ -32,7 +33,7 @@ public final class KeysView extends StackPane {
     private final PageView page;
     private final KeyDetailsView details;
     private final TextField pattern = new TextField();
-    private final Button start = new Button();
+    private final Button start = Parts.button("key-search", "", this::startOrStop);
     private final Subscription updates;
 
     /** @param saver saves a table under a name; empty while files cannot be saved */
@@ -49,19 +50,10 @@ public final class KeysView extends StackPane {
         Spoken.name(pattern, texts.get("pattern"));
         pattern.setOnAction(event -> look());
         HBox.setHgrow(pattern, Priority.ALWAYS);
-        start.setId("key-search");
-        start.setMinWidth(USE_PREF_SIZE);
-        start.setOnAction(event -> {
-            if (isRunning()) {
-                search.stop();
-            } else {
-                look();
-            }
-        });
-        Button save = new Button(texts.get("save.table"));
-        save.setMinWidth(USE_PREF_SIZE);
-        save.setOnAction(event ->
-                saver.get().ifPresent(way -> way.accept("keys", table.shown().csv())));
+        Button save = Parts.button(
+                texts.get("save.table"),
+                () -> saver.get()
+                        .ifPresent(way -> way.accept("keys", table.shown().csv())));
         save.disableProperty()
                 .bind(search.state()
                         .map(now -> now.isEmpty() || now.get().found().isEmpty()));
@@ -87,6 +79,14 @@ public final class KeysView extends StackPane {
 
     private boolean isRunning() {
         return search.state().get().filter(KeySearchViewModel.State::isRunning).isPresent();
+    }
+
+    private void startOrStop() {
+        if (isRunning()) {
+            search.stop();
+        } else {
+            look();
+        }
     }
 
     private void look() {

@@ -41,16 +41,11 @@ final class HotKeysPane {
         clients.setId("hotkeys-clients");
         Hint.explain(clients, texts.get("clients.help"));
         clients.selectedProperty().subscribe((before, now) -> changed.run());
-        start = new Button(texts.get("search"));
-        start.setId("hotkeys-search");
-        start.getStyleClass().add("accent");
-        start.setOnAction(event -> way().ifPresent(viewModel::search));
-        stop = new Button(texts.get("stop"));
-        stop.setId("hotkeys-stop");
-        stop.setOnAction(event -> viewModel.stop());
+        start = Parts.shrinkingButton(
+                "hotkeys-search", texts.get("search"), () -> way().ifPresent(viewModel::search), "accent");
+        stop = Parts.shrinkingButton("hotkeys-stop", texts.get("stop"), viewModel::stop);
         starting = new HBox(start);
-        tools = new HBox(clients, starting, stop);
-        tools.getStyleClass().add("page-tools-group");
+        tools = Parts.row("page-tools-group", clients, starting, stop);
     }
 
     /** They are of use only while this part is shown. */

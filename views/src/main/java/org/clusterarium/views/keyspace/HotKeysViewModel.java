@@ -58,10 +58,7 @@ public final class HotKeysViewModel {
 
     /** Whether the connection may cost the servers time. */
     public boolean isPermitted() {
-        return moment.deployment()
-                .get()
-                .filter(shown -> shown.mode() != ConnectionMode.OBSERVE)
-                .isPresent();
+        return moment.mode() != ConnectionMode.OBSERVE;
     }
 
     /** Asks once in which way the keys would be found. This costs nothing. */
@@ -85,7 +82,7 @@ public final class HotKeysViewModel {
 
     /** Begins, because the user knows what it costs. */
     public void search(Way way) {
-        moment.deployment().get().flatMap(Deployment::operations).ifPresent(port -> {
+        moment.operations().ifPresent(port -> {
             AtomicBoolean own = new AtomicBoolean();
             isStopped = own;
             HotKeySearch search = new HotKeySearch(way, Duration.ofSeconds(SECONDS), own::get);

@@ -4,14 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
@@ -23,11 +19,13 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.LargeKey;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
+import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.InvestigationWords.Summary;
 import org.clusterarium.views.words.KeySpaceWords;
@@ -45,7 +43,7 @@ public final class KeySpaceView extends StackPane {
     private final ResultTable table;
     private final StackPane body = new StackPane();
     private final PageView page;
-    private final HBox parts = new HBox();
+    private final Segments<Part> parts;
     private final CheckBox masters;
     private final HBox reading;
     private final Button cancel;
@@ -89,42 +87,20 @@ public final class KeySpaceView extends StackPane {
         read.getStyleClass().add("accent");
         Button files = button("files", () -> openFiles.get().ifPresent(Runnable::run));
         cancel = button("cancel", viewModel::cancel);
-        reading = new HBox(masters, files, read);
-        reading.getStyleClass().add("page-tools-group");
-        parts.getStyleClass().add("arrangements");
-        offer();
-        page.tools(parts, PageView.gap(), hot.tools(), reading, cancel);
+        reading = Parts.row("page-tools-group", masters, files, read);
+        parts = new Segments<>("keys-", part -> texts.get("part." + part), this::choose);
+        parts.offer(List.of(Part.values()), shown);
+        page.tools(parts, Parts.gap(), hot.tools(), reading, cancel);
         getChildren().setAll(page);
         Parts.style(this, KeySpaceView.class, "Keyspace.css");
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
-        updates = Subscription.combine(
-                viewModel.state().subscribe(state -> show()), hotKeys.state().subscribe(state -> show()));
+        updates = Changes.follow(this::show, viewModel.state(), hotKeys.state());
     }
 
     private Button button(String id, Runnable action) {
         Button button = Parts.button("keys-" + id, texts.get(id), action);
         Hint.explain(button, texts.get(id + ".help"));
         return button;
-    }
-
-    private void offer() {
-        ToggleGroup group = new ToggleGroup();
-        parts.getChildren()
-                .setAll(Stream.of(Part.values())
-                        .map(part -> {
-                            ToggleButton button = new ToggleButton(texts.get("part." + part));
-                            button.setId("keys-" + part);
-                            button.setToggleGroup(group);
-                            button.setMinWidth(USE_PREF_SIZE);
-                            button.setSelected(part == shown);
-                            button.setUserData(part);
-                            button.setOnAction(event -> {
-                                button.setSelected(true);
-                                choose(part);
-                            });
-                            return button;
-                        })
-                        .toList());
     }
 
     private void choose(Part part) {
@@ -158,7 +134,7 @@ public final class KeySpaceView extends StackPane {
         Parts.show(cancel, shown != Part.HOT && state.isReading());
         parts.getChildren().stream()
                 .filter(button -> button.getUserData() == Part.GROWTH)
-                .forEach(button -> Parts.show((Region) button, state.before().isPresent()));
+                .forEach(button -> Parts.show(button, state.before().isPresent()));
         if (shown == Part.HOT) {
             page.note(hot.notes());
             Summary summary = hot.summary();

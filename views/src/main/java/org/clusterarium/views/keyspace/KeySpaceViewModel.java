@@ -4,13 +4,11 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.util.Subscription;
 import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.KeySource;
 import org.clusterarium.model.keyspace.ReadingProgress;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,6 @@ public final class KeySpaceViewModel {
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
-    private final Subscription updates;
     private @Nullable Reading reading;
 
     /**
@@ -38,7 +35,7 @@ public final class KeySpaceViewModel {
     public KeySpaceViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
-        updates = moment.deployment().subscribe(shown -> {
+        moment.deployment().subscribe(shown -> {
             cancel();
             reading = null;
             state.set(State.NOTHING);
@@ -51,7 +48,7 @@ public final class KeySpaceViewModel {
 
     /** Begins to read; what was read before stays until then. */
     public void read(KeyOrigin origin) {
-        moment.deployment().get().flatMap(Deployment::operations).ifPresent(port -> {
+        moment.operations().ifPresent(port -> {
             cancel();
             Reading next = new Reading(origin);
             Optional<KeyReport> before = state.get()
@@ -87,11 +84,6 @@ public final class KeySpaceViewModel {
     /** Where the reading is; empty before it has begun. */
     public Optional<ReadingProgress.Place> place() {
         return Optional.ofNullable(reading).map(now -> now.place);
-    }
-
-    public void dispose() {
-        cancel();
-        updates.unsubscribe();
     }
 
     private static final class Reading implements ReadingProgress {

@@ -9,6 +9,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.keyspace.KeyGroup;
 import org.clusterarium.model.keyspace.PrefixNode;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.KeySpaceWords;
 import org.clusterarium.views.words.Messages;
 
@@ -16,7 +17,7 @@ import org.clusterarium.views.words.Messages;
 final class PrefixPane extends VBox {
     private final KeySpaceWords words;
     private final Messages texts;
-    private final HBox way = new HBox();
+    private final HBox way = Parts.row("key-way");
     private final TreemapView map;
     private final List<PrefixNode> path = new ArrayList<>();
     private List<KeyGroup> prefixes = List.of();
@@ -25,7 +26,6 @@ final class PrefixPane extends VBox {
         this.words = words;
         this.texts = texts;
         map = new TreemapView(words, this::enter, this::back);
-        way.getStyleClass().add("key-way");
         VBox.setVgrow(map, Priority.ALWAYS);
         getChildren().setAll(way, map);
     }

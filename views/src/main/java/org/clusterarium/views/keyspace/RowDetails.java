@@ -6,6 +6,7 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.keyspace.LargeKey;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.key.KeyDetailsView;
 import org.clusterarium.views.key.KeyDetailsViewModel;
@@ -48,8 +49,7 @@ public final class RowDetails {
             row.describe(cells, 1, fields::add);
         }
         inside.forEach(large -> fields.add(texts.get("inside"), large.name() + "  " + words.size(large.bytes())));
-        VBox content = new VBox();
-        content.getStyleClass().add("page-column-content");
+        VBox content = Parts.column("page-column-content");
         if (!isTold) {
             content.getChildren().add(fields);
         }

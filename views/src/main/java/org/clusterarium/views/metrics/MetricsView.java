@@ -12,7 +12,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
@@ -59,8 +58,7 @@ public final class MetricsView extends StackPane {
         Parts.style(this, MetricsView.class, "Metrics.css");
         VBox busColumn = column("bus", busNow, bus);
         busColumn.getChildren().add(legend);
-        HBox row = new HBox(column("ops", opsNow, ops), busColumn, column("lag", lagNow, lag));
-        row.getStyleClass().add("metrics-row");
+        HBox row = Parts.row("metrics-row", column("ops", opsNow, ops), busColumn, column("lag", lagNow, lag));
         getChildren().setAll(palette, row);
         updates = Subscription.combine(
                 viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> dress()));
@@ -83,13 +81,9 @@ public final class MetricsView extends StackPane {
 
     private VBox column(String key, Label figure, TimeChart chart) {
         Label title = Parts.paragraph(messages.get("chart." + key), "chart-title");
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        HBox head = new HBox(title, gap, figure);
-        head.getStyleClass().add("chart-head");
+        HBox head = Parts.row("chart-head", title, Parts.gap(), figure);
         VBox.setVgrow(chart, Priority.ALWAYS);
-        VBox column = new VBox(head, chart);
-        column.getStyleClass().add("chart-column");
+        VBox column = Parts.column("chart-column", head, chart);
         column.setMinWidth(0);
         column.setPrefWidth(320);
         HBox.setHgrow(column, Priority.ALWAYS);

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.control.LatestRequest;
 
 /** What the page waits for, one thing at a time, and why the last one failed. Belongs to the window's thread. */
 final class Awaited {
@@ -21,10 +22,11 @@ final class Awaited {
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Work> work = new ReadOnlyObjectWrapper<>(Work.NONE);
     private final ReadOnlyObjectWrapper<Optional<Throwable>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private int turn;
+    private final LatestRequest request;
 
     Awaited(Executor windowThread) {
         this.windowThread = windowThread;
+        request = new LatestRequest(windowThread);
     }
 
     ReadOnlyObjectProperty<Work> work() {
@@ -42,22 +44,18 @@ final class Awaited {
     /** Drops the result if the page waits for something else by then. */
     <T> void await(Work kind, CompletionStage<T> result, Consumer<T> then, Consumer<Throwable> otherwise) {
         clear();
-        int own = turn;
         work.set(kind);
-        whenDone(
+        request.await(
                 result,
-                value -> end(own, () -> then.accept(value)),
-                failure -> end(own, () -> {
-                    fail(failure);
-                    otherwise.accept(failure);
-                }));
-    }
-
-    private void end(int own, Runnable rest) {
-        if (own == turn) {
-            rest.run();
-            work.set(Work.NONE);
-        }
+                value -> {
+                    then.accept(value);
+                    work.set(Work.NONE);
+                },
+                failure -> {
+                    fail(Failures.cause(failure));
+                    otherwise.accept(Failures.cause(failure));
+                    work.set(Work.NONE);
+                });
     }
 
     /** For what goes on beside the user's work. Both run on the window's thread. */
@@ -79,7 +77,7 @@ final class Awaited {
 
     /** Stops waiting, and forgets the problem. */
     void clear() {
-        turn++;
+        request.cancel();
         work.set(Work.NONE);
         problem.set(Optional.empty());
     }

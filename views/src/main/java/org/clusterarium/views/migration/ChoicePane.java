@@ -1,6 +1,5 @@
 package org.clusterarium.views.migration;
 
-import static org.clusterarium.views.migration.PageParts.column;
 import static org.clusterarium.views.migration.PageParts.named;
 import static org.clusterarium.views.migration.PageParts.paragraph;
 import static org.clusterarium.views.migration.PageParts.row;
@@ -14,7 +13,6 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.migration.MigrationRecord;
@@ -32,8 +30,7 @@ final class ChoicePane extends VBox {
     ChoicePane(MigrationViewModel model, PageParts parts, Node activity, Runnable connectNew) {
         this.model = model;
         this.parts = parts;
-        HBox sides = new HBox(side("source", model.source()), side("target", model.target()));
-        sides.getStyleClass().add("migration-sides");
+        HBox sides = Parts.row("migration-sides", side("source", model.source()), side("target", model.target()));
         Label same = parts.notice(Notice.of(Notice.Kind.SAME_DEPLOYMENT));
         Button preview = parts.button("preview", model::preview, "accent");
         Runnable update = () -> {
@@ -69,7 +66,7 @@ final class ChoicePane extends VBox {
         typed.setOnAction(event -> model.preview());
         Label question = paragraph("");
         question.setLabelFor(typed);
-        VBox production = column("migration-lines", question, typed);
+        VBox production = Parts.column("migration-lines", question, typed);
         parts.keep(choice.connection.subscribe(chosen -> {
             connection.setValue(chosen.map(ConnectionSettings::name).orElse(null));
             servers.setText(chosen.flatMap(one -> one.seeds().stream().findFirst())
@@ -82,10 +79,7 @@ final class ChoicePane extends VBox {
                 .valueProperty()
                 .subscribe((before, chosen) -> choice.connection.set(
                         saved.stream().filter(one -> one.name().equals(chosen)).findFirst()));
-        VBox panel = parts.panel(name, connection, servers, master(name, choice), production);
-        panel.getStyleClass().add("migration-half");
-        HBox.setHgrow(panel, Priority.ALWAYS);
-        return panel;
+        return PageParts.share(parts.panel(name, connection, servers, master(name, choice), production));
     }
 
     private Node master(String name, SideChoice choice) {
@@ -93,7 +87,7 @@ final class ChoicePane extends VBox {
         master.setMaxWidth(Double.MAX_VALUE);
         Label label = paragraph(parts.texts.get("master"));
         label.setLabelFor(master);
-        VBox box = column("migration-lines", label, master);
+        VBox box = Parts.column("migration-lines", label, master);
         parts.keep(choice.masters.subscribe(masters -> {
             master.getItems().setAll(masters);
             master.setValue(masters.contains(choice.master.get()) ? choice.master.get() : null);
@@ -106,7 +100,7 @@ final class ChoicePane extends VBox {
     }
 
     private Node unfinished() {
-        VBox list = column("migration-lines");
+        VBox list = Parts.column("migration-lines");
         VBox panel = named("unfinished", parts.panel("unfinished", list));
         parts.keep(model.unfinished().subscribe(records -> {
             list.getChildren().setAll(records.stream().map(this::offer).toList());
@@ -129,8 +123,6 @@ final class ChoicePane extends VBox {
         Button open = parts.button("open", () -> model.choose(record));
         open.setAccessibleText(open.getText() + " " + what);
         open.setMinWidth(USE_PREF_SIZE);
-        HBox row = new HBox(open, paragraph(what));
-        row.getStyleClass().add("migration-line");
-        return row;
+        return Parts.row("migration-line", open, paragraph(what));
     }
 }

@@ -1,6 +1,5 @@
 package org.clusterarium.views.migration;
 
-import static org.clusterarium.views.migration.PageParts.column;
 import static org.clusterarium.views.migration.PageParts.headline;
 import static org.clusterarium.views.migration.PageParts.named;
 import static org.clusterarium.views.migration.PageParts.paragraph;
@@ -22,6 +21,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.Spoken;
@@ -100,18 +100,18 @@ public final class MigrationView extends ScrollPane {
         Button cancel = parts.button("cancel", model::back);
         Node waiting = row(spinner, doing, cancel);
         Label problem = named("problem", PageParts.signed("", Tone.DANGER));
-        VBox activity = PageParts.column("migration-lines", waiting, problem);
+        VBox activity = Parts.column("migration-lines", waiting, problem);
         Runnable update = () -> {
             Work work = model.awaited().work().get();
             doing.setText(work == Work.NONE ? "" : parts.texts.get("work." + work));
-            problem.setText(model.awaited().problem().get().map(parts::problem).orElse(""));
+            Parts.showText(
+                    problem, model.awaited().problem().get().map(parts::problem).orElse(""));
             Parts.show(cancel, work == Work.LOOK);
             Parts.show(waiting, work != Work.NONE);
-            Parts.show(problem, !problem.getText().isEmpty());
             Parts.show(activity, waiting.isVisible() || problem.isVisible());
         };
-        parts.keep(model.awaited().work().subscribe(any -> update.run()));
-        parts.keep(model.awaited().problem().subscribe(any -> update.run()));
+        parts.keep(
+                Changes.follow(update, model.awaited().work(), model.awaited().problem()));
         // the button that was pressed is disabled now, and Esc must still reach this page
         parts.keep(model.awaited().work().subscribe((before, work) -> {
             if (work != Work.NONE) {
@@ -159,7 +159,7 @@ public final class MigrationView extends ScrollPane {
             List<Node> refusals = of(shown, Notice.Level.REFUSAL);
             String title =
                     !refusals.isEmpty() ? "preview.refused" : preview.isResumed() ? "preview.resume" : "preview.new";
-            VBox lines = named("lines", column("migration-lines"));
+            VBox lines = named("lines", Parts.column("migration-lines"));
             parts.keep(model.pace()
                     .subscribe(pace -> lines.getChildren()
                             .setAll(parts.words.preview(preview, pace.keysPerSecond()).stream()

@@ -8,7 +8,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -17,6 +18,7 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.operation.PaceControl;
@@ -50,11 +52,8 @@ final class PageParts {
     }
 
     static Label paragraph(String text, String... styles) {
-        Label label = new Label(text);
-        label.setWrapText(true);
+        Label label = Parts.paragraph(text, styles);
         label.setMaxWidth(Double.MAX_VALUE);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.getStyleClass().addAll(styles);
         return label;
     }
 
@@ -67,10 +66,11 @@ final class PageParts {
         return named("state", paragraph(text, "page-answer"));
     }
 
-    static VBox column(String style, Node... parts) {
-        VBox column = new VBox(parts);
-        column.getStyleClass().add(style);
-        return column;
+    /** A part of a row that is as wide as the others. */
+    static VBox share(VBox panel) {
+        panel.getStyleClass().add("migration-half");
+        HBox.setHgrow(panel, Priority.ALWAYS);
+        return panel;
     }
 
     /** Wraps when the text is large. */
@@ -81,24 +81,20 @@ final class PageParts {
     }
 
     VBox panel(String title, Node... parts) {
-        VBox panel = column("panel", paragraph(texts.get(title), "panel-title"));
+        VBox panel = Parts.column("panel", paragraph(texts.get(title), "panel-title"));
         panel.getChildren().addAll(parts);
         return panel;
     }
 
     Button button(String name, Runnable action, String... styles) {
-        Button button = named(name, new Button(texts.get("button." + name)));
-        button.getStyleClass().addAll(styles);
+        Button button = Parts.shrinkingButton("migration-" + name, texts.get("button." + name), action, styles);
         button.setMnemonicParsing(false);
-        button.setOnAction(event -> action.run());
         return button;
     }
 
     static CheckBox check(String name, String text) {
-        CheckBox box = named(name, new CheckBox(text));
+        CheckBox box = Parts.wrapped(named(name, new CheckBox(text)));
         box.setMnemonicParsing(false);
-        box.setWrapText(true);
-        box.setMinHeight(Region.USE_PREF_SIZE);
         return box;
     }
 

@@ -21,6 +21,7 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.views.control.Changes;
 
 /** A migration that was started, and its switches. Belongs to the window's thread. */
 final class RunningMigrationViewModel {
@@ -111,12 +112,7 @@ final class RunningMigrationViewModel {
 
     /** Calls back at once, and after each change. */
     Subscription subscribe(Runnable changed) {
-        return Subscription.combine(
-                status.subscribe(any -> changed.run()),
-                figures.subscribe(any -> changed.run()),
-                wish.subscribe(any -> changed.run()),
-                plan.subscribe(any -> changed.run()),
-                awaited.work().subscribe(any -> changed.run()));
+        return Changes.follow(changed, status, figures, wish, plan, awaited.work());
     }
 
     ReadOnlyObjectProperty<MigrationStatus> status() {

@@ -1,6 +1,5 @@
 package org.clusterarium.views.migration;
 
-import static org.clusterarium.views.migration.PageParts.column;
 import static org.clusterarium.views.migration.PageParts.named;
 import static org.clusterarium.views.migration.PageParts.paragraph;
 
@@ -15,8 +14,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.migration.Inventory;
@@ -92,17 +89,15 @@ final class RunningPane extends VBox {
     private Node news() {
         Label wish = named("wish", PageParts.signed("", Tone.INFO));
         Label switched = named("switched", PageParts.signed("", Tone.OK));
-        VBox trouble = named("trouble", column("migration-lines"));
-        VBox news = column("migration-lines", trouble, wish, switched);
+        VBox trouble = named("trouble", Parts.column("migration-lines"));
+        VBox news = Parts.column("migration-lines", trouble, wish, switched);
         parts.keep(model.status()
                 .map(MigrationStatus::trouble)
                 .subscribe(now -> trouble.getChildren()
                         .setAll(now.map(parts::notice).stream().toList())));
         parts.keep(model.subscribe(() -> {
-            wish.setText(model.wish() == Action.NONE ? "" : parts.texts.get("wish." + model.wish()));
-            switched.setText(status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
-            List.of(wish, switched)
-                    .forEach(line -> Parts.show(line, !line.getText().isEmpty()));
+            Parts.showText(wish, model.wish() == Action.NONE ? "" : parts.texts.get("wish." + model.wish()));
+            Parts.showText(switched, status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
             Parts.show(trouble, status().trouble().isPresent());
             Parts.show(news, news.getChildren().stream().anyMatch(Node::isVisible));
         }));
@@ -132,10 +127,11 @@ final class RunningPane extends VBox {
             arrow.setRotate(now.from().equals(left.name()) ? 0 : 180);
             arrow.setVisible(!model.hasEnded());
         }));
-        HBox sides = new HBox(
-                side("left", left), arrow, side("right", model.inventories().getLast()));
-        sides.getStyleClass().add("migration-sides");
-        return sides;
+        return Parts.row(
+                "migration-sides",
+                side("left", left),
+                arrow,
+                side("right", model.inventories().getLast()));
     }
 
     private Node side(String id, Inventory side) {
@@ -145,14 +141,13 @@ final class RunningPane extends VBox {
             role.setText(parts.texts.get(isUsed ? "role.used" : model.hasEnded() ? "role.behind" : "role.follows"));
             role.setTone(isUsed ? Tone.OK : model.hasEnded() ? Tone.WARN : Tone.MUTED);
         }));
-        VBox card = column("panel", paragraph(side.name(), "migration-figure"), paragraph(side.products()), role);
-        card.getStyleClass().add("migration-half");
-        HBox.setHgrow(card, Priority.ALWAYS);
-        return named(id, card);
+        VBox card = Parts.column("panel", paragraph(side.name(), "migration-figure"), paragraph(side.products()), role);
+        return PageParts.share(named(id, card));
     }
 
     private Node figures() {
-        HBox row = new HBox(
+        return Parts.row(
+                "migration-sides",
                 bar("copied", Figures::copied, MigrationStatus::copiedKeys),
                 bar("compared", Figures::compared, now -> now.comparison().keys()),
                 figure(
@@ -165,8 +160,6 @@ final class RunningPane extends VBox {
                         detail(now -> model.hasEnded()
                                 ? ""
                                 : parts.texts.get("delay.detail", parts.quantities.bytes(now.delayBytes())))));
-        row.getStyleClass().add("migration-sides");
-        return row;
     }
 
     private Node bar(String name, ToDoubleFunction<Figures> share, Function<MigrationStatus, Long> keys) {
@@ -186,10 +179,7 @@ final class RunningPane extends VBox {
     private Node figure(String name, Function<MigrationStatus, String> text, Node below) {
         Label value = detail(text);
         value.getStyleClass().setAll("label", "migration-figure");
-        VBox panel = named(name, parts.panel(name, value, below));
-        panel.getStyleClass().add("migration-half");
-        HBox.setHgrow(panel, Priority.ALWAYS);
-        return panel;
+        return PageParts.share(named(name, parts.panel(name, value, below)));
     }
 
     private Node differences() {
@@ -213,7 +203,7 @@ final class RunningPane extends VBox {
 
     /** The newest first. */
     private Node notes() {
-        VBox list = column("migration-lines");
+        VBox list = Parts.column("migration-lines");
         VBox panel = named("panel-notes", parts.panel("notes", list));
         parts.keep(model.status().map(MigrationStatus::notes).subscribe(notes -> {
             list.getChildren()
@@ -234,7 +224,7 @@ final class RunningPane extends VBox {
 
         SwitchPane(RunningMigrationViewModel model, MigrationPreview plan, PageParts parts) {
             named("plan", this).getStyleClass().addAll("panel", "migration-plan");
-            VBox steps = PageParts.column("migration-lines");
+            VBox steps = Parts.column("migration-lines");
             command.textProperty().bindBidirectional(model.redirect());
             command.setPromptText(parts.texts.get("redirect.prompt"));
             Label label = paragraph(parts.texts.get("redirect", plan.to().name()), "strong");

@@ -10,6 +10,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.migration.Migrations;
+import org.clusterarium.views.control.Changes;
 
 /** What the user has chosen as source, or as target. */
 final class SideChoice {
@@ -51,10 +52,6 @@ final class SideChoice {
     }
 
     Subscription subscribe(Runnable changed) {
-        return Subscription.combine(
-                connection.subscribe(any -> changed.run()),
-                masters.subscribe(any -> changed.run()),
-                master.subscribe(any -> changed.run()),
-                typedName.subscribe(any -> changed.run()));
+        return Changes.follow(changed, connection, masters, master, typedName);
     }
 }

@@ -12,6 +12,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -91,6 +93,25 @@ public final class MomentViewModel {
 
     public Optional<Timeline> timeline() {
         return deployment.get().map(Deployment::timeline);
+    }
+
+    /** The work that can be done on the deployment; empty without servers to work on. */
+    public Optional<Operations> operations() {
+        return deployment.get().flatMap(Deployment::operations);
+    }
+
+    /** What the connection may do; without a deployment nothing can be changed. */
+    public ConnectionMode mode() {
+        return deployment.get().map(Deployment::mode).orElse(ConnectionMode.OBSERVE);
+    }
+
+    /** Whether the user has labelled the connection PROD. */
+    public boolean isProduction() {
+        return deployment
+                .get()
+                .flatMap(Deployment::remote)
+                .filter(remote -> remote.settings().label() == ConnectionLabel.PROD)
+                .isPresent();
     }
 
     /** Numbers of the shards at the moment: by them every view colours nodes and slots. */

@@ -1,37 +1,50 @@
 package org.clusterarium.views.operation;
 
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress.Counts;
+import org.jspecify.annotations.Nullable;
 
-/** A look at the cluster that the user waits for, and can call off. */
-public final class AwaitedLook implements SurveyProgress {
+/** The look at the cluster that the user waits for, and can call off. One runs at a time. */
+public final class AwaitedLook {
     private final Executor windowThread;
-    private final Consumer<Counts> show;
-    private volatile boolean wanted = true;
+    private final ReadOnlyObjectWrapper<Counts> counts = new ReadOnlyObjectWrapper<>(Counts.NONE);
+    private volatile @Nullable SurveyProgress wanted;
 
-    /** @param show is called on the window's thread */
-    public AwaitedLook(Executor windowThread, Consumer<Counts> show) {
+    public AwaitedLook(Executor windowThread) {
         this.windowThread = windowThread;
-        this.show = show;
-        show.accept(Counts.NONE);
     }
 
-    @Override
-    public void reached(Counts counts) {
-        windowThread.execute(() -> {
-            if (wanted) {
-                show.accept(counts);
+    /** Calls off the look before, and follows the next one. */
+    public SurveyProgress begin() {
+        SurveyProgress next = new SurveyProgress() {
+            @Override
+            public void reached(Counts now) {
+                windowThread.execute(() -> {
+                    if (isWanted()) {
+                        counts.set(now);
+                    }
+                });
             }
-        });
-    }
 
-    @Override
-    public boolean isWanted() {
-        return wanted;
+            @Override
+            public boolean isWanted() {
+                return equals(wanted);
+            }
+        };
+        wanted = next;
+        counts.set(Counts.NONE);
+        return next;
     }
 
     public void cancel() {
-        wanted = false;
+        wanted = null;
+    }
+
+    /** How far it is. */
+    public ReadOnlyObjectProperty<Counts> counts() {
+        return counts.getReadOnlyProperty();
     }
 }

@@ -7,8 +7,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -39,19 +37,12 @@ public final class ConfirmView extends StackPane {
         question.setWrapText(true);
         name.setId("operation-confirm-name");
         name.textProperty().bindBidirectional(model.typed());
-        Button cancel = new Button(texts.get("confirm.cancel"));
-        cancel.setId("operation-confirm-cancel");
-        cancel.setOnAction(event -> model.decline());
-        confirm = new Button(texts.get("confirm.go"));
-        confirm.setId("operation-confirm-go");
-        confirm.getStyleClass().add("danger");
-        confirm.setOnAction(event -> model.confirm());
-        HBox buttons = new HBox(cancel, confirm);
-        buttons.getStyleClass().add("operation-dialog-buttons");
-        VBox box = new VBox(title, reasons, question, name, buttons);
-        box.getStyleClass().add("operation-dialog");
-        getChildren().setAll(box);
-        addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        Button cancel = Parts.shrinkingButton("operation-confirm-cancel", texts.get("confirm.cancel"), model::decline);
+        confirm = Parts.shrinkingButton("operation-confirm-go", texts.get("confirm.go"), model::confirm, "danger");
+        HBox buttons = Parts.row("operation-dialog-buttons", cancel, confirm);
+        getChildren().setAll(Parts.column("operation-dialog", title, reasons, question, name, buttons));
+        Dialogs.onEscape(this, model::decline);
+        Dialogs.onEnter(this, name::equals, model::confirm);
         subscription = Subscription.combine(
                 model.asking().subscribe(this::show),
                 model.typed().subscribe(text -> confirm.setDisable(!model.isTyped())));
@@ -88,15 +79,5 @@ public final class ConfirmView extends StackPane {
         Label label = Parts.label(text, "operation-dialog-reason");
         label.setWrapText(true);
         return label;
-    }
-
-    private void onKey(KeyEvent event) {
-        if (event.getCode() == KeyCode.ESCAPE) {
-            model.decline();
-            event.consume();
-        } else if (event.getCode() == KeyCode.ENTER && event.getTarget() == name) {
-            model.confirm();
-            event.consume();
-        }
     }
 }

@@ -27,7 +27,7 @@ public final class DragGhost extends Pane {
     private final DragViewModel model;
     private final MomentViewModel moment;
     private final Messages messages;
-    private final VBox ghost = new VBox();
+    private final VBox ghost = Parts.column("drag-ghost");
     private final Label what = Parts.label("", "strong");
     private final Label why = Parts.label("", "muted", "small");
     private final Subscription subscription;
@@ -40,7 +40,6 @@ public final class DragGhost extends Pane {
         setPickOnBounds(false);
         Parts.style(this, DragGhost.class, "Operation.css");
         ghost.setId("drag-ghost");
-        ghost.getStyleClass().add("drag-ghost");
         ghost.getChildren().setAll(what, why);
         getChildren().setAll(ghost);
         subscription = model.drag().subscribe(this::show);
@@ -79,8 +78,7 @@ public final class DragGhost extends Pane {
             String reason = now.refusal()
                     .map(refusal -> messages.get("refusal." + refusal.name().toLowerCase(Locale.ROOT)))
                     .orElseGet(() -> now.target().isEmpty() ? messages.get("drag.hint") : "");
-            why.setText(reason);
-            Parts.show(why, !reason.isEmpty());
+            Parts.showText(why, reason);
             Pill.setTone(ghost, now.refusal().isPresent() ? Tone.DANGER : now.fits() ? Tone.OK : Tone.INFO);
             ghost.autosize();
         });

@@ -105,10 +105,7 @@ public final class DragViewModel {
     }
 
     private Optional<Refusal> general() {
-        if (staged.operations().isEmpty()) {
-            return Optional.of(Refusal.NO_OPERATIONS);
-        }
-        return moment.live().get() ? Optional.empty() : Optional.of(Refusal.NOT_LIVE);
+        return Obstacle.toPlan(moment).map(why -> why == Obstacle.NOT_LIVE ? Refusal.NOT_LIVE : Refusal.NO_OPERATIONS);
     }
 
     private Optional<Refusal> refusal(DragContent dragged, NodeId target) {

@@ -1,5 +1,8 @@
 package org.clusterarium.views.operation;
 
+import java.util.Optional;
+import org.clusterarium.views.moment.MomentViewModel;
+
 /** Why a deployment cannot be worked on now; each has a way out in the texts. */
 public enum Obstacle {
     NO_DEPLOYMENT,
@@ -17,5 +20,13 @@ public enum Obstacle {
     STALE,
     NOTHING_STAGED,
     /** The cluster is being looked at. */
-    LOOKING
+    LOOKING;
+
+    /** Why nothing can be planned for the deployment shown; empty if it can. Observing is enough. */
+    public static Optional<Obstacle> toPlan(MomentViewModel moment) {
+        if (moment.operations().isEmpty()) {
+            return Optional.of(moment.deployment().get().isEmpty() ? NO_DEPLOYMENT : NO_OPERATIONS);
+        }
+        return moment.live().get() ? Optional.empty() : Optional.of(NOT_LIVE);
+    }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -11,7 +10,9 @@ import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
 
@@ -43,22 +44,21 @@ public final class OperationStrip extends VBox {
         staged = new StagedView(context, shape);
         setId("operation-strip");
         getStyleClass().addAll("panel", "operation-strip");
-        getStylesheets()
-                .addAll(
-                        Objects.requireNonNull(PlanPreviewView.class.getResource("Plan.css"))
-                                .toExternalForm(),
-                        Objects.requireNonNull(OperationStrip.class.getResource("Operation.css"))
-                                .toExternalForm());
+        Parts.style(this, PlanPreviewView.class, "Plan.css");
+        Parts.style(this, OperationStrip.class, "Operation.css");
         setMinWidth(0);
         setAccessibleRole(AccessibleRole.TOOL_BAR);
         setAccessibleText(context.messages().get("strip.name"));
+        StagedPlanViewModel plan = model.staged();
         subscription = Subscription.combine(
                 shape.folded().subscribe((before, after) -> arrange()),
-                model.left().left().subscribe(value -> arrange()),
-                model.running().shown().subscribe(value -> arrange()),
-                model.staged().staged().subscribe(value -> arrange()),
-                model.staged().looking().subscribe(value -> arrange()),
-                model.staged().problem().subscribe(value -> arrange()));
+                Changes.follow(
+                        this::arrange,
+                        model.left().left(),
+                        model.running().shown(),
+                        plan.staged(),
+                        plan.looking(),
+                        plan.problem()));
     }
 
     /** Whether there is anything to tell. */

@@ -49,14 +49,9 @@ final class OperationWords {
         return nodes.stream().map(names).collect(Collectors.joining(", "));
     }
 
-    /** A text of the model or of a server, with short names in the place of ids. */
-    String named(String text) {
-        return NODE_ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(names.apply(new NodeId(id.group()))));
-    }
-
-    /** Why a step failed. */
+    /** Why a step failed, with short names in the place of the ids that servers tell. */
     String failure(Reason reason) {
-        return named(reason(reason));
+        return NODE_ID.matcher(reason(reason)).replaceAll(id -> Matcher.quoteReplacement(name(new NodeId(id.group()))));
     }
 
     String count(long value) {
@@ -98,6 +93,10 @@ final class OperationWords {
 
     String pace(OperationPace pace) {
         return pace.isLimited() ? get("pace.limited", quantities.brief(pace.keysPerSecond())) : get("pace.full");
+    }
+
+    String kind(Plan plan) {
+        return get("kind." + plan.kind().name().toLowerCase(Locale.ROOT));
     }
 
     String obstacle(Obstacle obstacle) {

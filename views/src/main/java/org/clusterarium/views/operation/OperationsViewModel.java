@@ -11,10 +11,10 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 
@@ -24,7 +24,7 @@ import org.clusterarium.views.moment.SelectionViewModel;
  */
 public final class OperationsViewModel {
     private final MomentViewModel moment;
-    private final Executor windowThread;
+    private final LatestRequest start;
     private final StagedPlanViewModel staged;
     private final DragViewModel drag;
     private final RunningOperationViewModel running;
@@ -33,17 +33,16 @@ public final class OperationsViewModel {
     private final ReadOnlyObjectWrapper<Optional<Confirmation>> asking = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty typed = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper starting = new ReadOnlyBooleanWrapper();
-    private int start;
 
     public OperationsViewModel(MomentViewModel moment, SelectionViewModel selection, Executor windowThread) {
         this.moment = moment;
-        this.windowThread = windowThread;
+        start = new LatestRequest(windowThread);
         staged = new StagedPlanViewModel(moment, windowThread);
         drag = new DragViewModel(moment, selection, staged);
         running = new RunningOperationViewModel(moment, staged, windowThread);
         left = new UnfinishedOperationsViewModel(moment, windowThread, running::refresh);
         moment.deployment().subscribe((before, after) -> {
-            start++;
+            start.cancel();
             starting.set(false);
             asking.set(Optional.empty());
             drag.cancel();
@@ -88,22 +87,13 @@ public final class OperationsViewModel {
 
     /** Why nothing can be planned for the deployment; empty if it can. Observing is enough. */
     public Optional<Obstacle> toPlan() {
-        Optional<Deployment> deployment = moment.deployment().get();
-        if (deployment.isEmpty()) {
-            return Optional.of(Obstacle.NO_DEPLOYMENT);
-        }
-        if (deployment.get().operations().isEmpty()) {
-            return Optional.of(Obstacle.NO_OPERATIONS);
-        }
-        return moment.live().get() ? Optional.empty() : Optional.of(Obstacle.NOT_LIVE);
+        return Obstacle.toPlan(moment);
     }
 
     /** Why the deployment cannot be changed at all; empty if it can. */
     public Optional<Obstacle> toChange() {
-        return toPlan().or(() -> moment.deployment()
-                .get()
-                .filter(deployment -> deployment.mode() == ConnectionMode.OBSERVE)
-                .map(deployment -> Obstacle.OBSERVE));
+        return toPlan().or(() ->
+                moment.mode() == ConnectionMode.OBSERVE ? Optional.of(Obstacle.OBSERVE) : Optional.empty());
     }
 
     /** Why what is staged cannot be applied; empty if it can. */
@@ -152,10 +142,7 @@ public final class OperationsViewModel {
 
     private void confirmed(boolean dangerous, Runnable action) {
         Optional<Deployment> deployment = moment.deployment().get();
-        boolean production = deployment
-                .flatMap(Deployment::remote)
-                .filter(remote -> remote.settings().label() == ConnectionLabel.PROD)
-                .isPresent();
+        boolean production = moment.isProduction();
         if (production || dangerous) {
             typed.set("");
             asking.set(deployment.map(known -> new Confirmation(known.name(), production, dangerous, action)));
@@ -191,25 +178,16 @@ public final class OperationsViewModel {
         }
         starting.set(true);
         staged.dismissProblem();
-        int asked = ++start;
         StagedPlan plan = staged.staged().get().orElseThrow();
-        staged.operations()
-                .orElseThrow()
-                .start(plan.plan(), pace.get())
-                .whenComplete(
-                        (begun, failure) -> windowThread.execute(() -> begun(asked, Optional.ofNullable(failure))));
+        start.await(
+                moment.operations().orElseThrow().start(plan.plan(), pace.get()),
+                begun -> answered(staged::begun),
+                failure -> answered(() -> staged.tell(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));
     }
 
-    private void begun(int asked, Optional<? extends Throwable> failure) {
-        if (asked != start) {
-            return;
-        }
+    private void answered(Runnable result) {
         starting.set(false);
-        if (failure.isPresent()) {
-            staged.tell(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure.get()));
-        } else {
-            staged.begun();
-        }
+        result.run();
         running.refresh();
     }
 }

@@ -38,8 +38,7 @@ public final class PaceControl extends HBox {
         slider.setSnapToTicks(true);
         slider.setAccessibleText(words.get("pace.title"));
         value.getStyleClass().addAll("muted", "small", "operation-pace-value");
-        Label title = Parts.label(words.get("pace.title"), "muted", "small");
-        title.setMinWidth(USE_PREF_SIZE);
+        Label title = Parts.fixedLabel(words.get("pace.title"), "muted", "small");
         setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(title, slider, value);
         Tooltip.install(this, new Tooltip(words.get("pace.help")));

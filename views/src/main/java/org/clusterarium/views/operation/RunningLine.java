@@ -19,8 +19,8 @@ final class RunningLine extends HBox {
     private final OperationWords words;
     private final FontIcon icon = new FontIcon("mdi2c-circle-outline");
     private final ProgressBar bar = new ProgressBar(0);
-    private final Label figures = Parts.label("", "operation-figure", "operation-line-figure");
-    private final Label status = Parts.label("", "operation-status");
+    private final Label figures = Parts.fixedLabel("", "operation-figure", "operation-line-figure");
+    private final Label status = Parts.fixedLabel("", "operation-status");
     private final boolean move;
 
     RunningLine(StripContext context, Plan plan, PlanStep what) {
@@ -28,8 +28,6 @@ final class RunningLine extends HBox {
         getStyleClass().add("operation-line");
         move = what instanceof PlanStep.MoveSlots;
         bar.getStyleClass().add("operation-bar");
-        status.setMinWidth(USE_PREF_SIZE);
-        figures.setMinWidth(USE_PREF_SIZE);
         getChildren().add(icon);
         if (what instanceof PlanStep.MoveSlots moved) {
             SlotMove pair = moved.move();
@@ -46,7 +44,7 @@ final class RunningLine extends HBox {
             text.setMinWidth(0);
             getChildren().add(text);
         }
-        getChildren().add(StripContext.gap());
+        getChildren().add(Parts.gap());
         if (move) {
             HBox.setHgrow(bar, Priority.NEVER);
             getChildren().addAll(bar, figures);

@@ -17,7 +17,6 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.FixPlanner;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** The operation under way, or the last one until it is dismissed: read once per frame, shown ten times a second. Needs no toolkit. */
@@ -111,23 +110,21 @@ public final class RunningOperationViewModel {
         repaired = done;
         keysLeft.set(List.of());
         if (done.isPresent()) {
-            port().ifPresent(port -> port.survey(Set.of(Measure.KEYS))
-                    .thenAccept(survey -> windowThread.execute(() -> {
-                        if (done.equals(repaired)) {
-                            keysLeft.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
-                        }
-                    })));
+            moment.operations()
+                    .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
+                            .thenAccept(survey -> windowThread.execute(() -> {
+                                if (done.equals(repaired)) {
+                                    keysLeft.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
+                                }
+                            })));
         }
     }
 
     private Optional<OperationProgress> current() {
-        return port().flatMap(Operations::current)
+        return moment.operations()
+                .flatMap(Operations::current)
                 .filter(progress ->
                         !dismissed.contains(progress.state().operation().id()));
-    }
-
-    private Optional<Operations> port() {
-        return moment.deployment().get().flatMap(Deployment::operations);
     }
 
     public void pause() {
@@ -176,7 +173,7 @@ public final class RunningOperationViewModel {
     }
 
     private void act(Consumer<Operations> action) {
-        port().ifPresent(action);
+        moment.operations().ifPresent(action);
         refresh();
     }
 }

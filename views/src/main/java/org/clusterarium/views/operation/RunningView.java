@@ -19,6 +19,7 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;
@@ -37,13 +38,13 @@ final class RunningView extends VBox {
     private final RunningOperationViewModel model;
     private final StripShape shape;
     private final Pill phase = new Pill("", Tone.INFO);
-    private final Label title = Parts.label("", "operation-title");
+    private final Label title = Parts.fixedLabel("", "operation-title");
     private final ProgressBar bar = new ProgressBar();
     private final FittingLabel figures = new FittingLabel("operation-summary");
     private final PaceControl pace;
-    private final HBox buttons = new HBox();
-    private final VBox notes = new VBox();
-    private final VBox lines = new VBox();
+    private final HBox buttons = Parts.row("operation-row");
+    private final VBox notes = Parts.column("operation-notes");
+    private final VBox lines = Parts.column("operation-lines");
     private final DetailsScroll scroll = new DetailsScroll(lines);
     private final Subscription subscription;
     private boolean isBrief;
@@ -59,18 +60,13 @@ final class RunningView extends VBox {
         getStyleClass().add("operation-part");
         phase.setId("operation-phase");
         figures.setTextId("operation-figures");
-        title.setMinWidth(USE_PREF_SIZE);
         bar.getStyleClass().add("operation-bar");
         pace = new PaceControl(context.words());
         pace.setOnChange(model::setPace);
-        buttons.getStyleClass().add("operation-row");
         buttons.setMinWidth(USE_PREF_SIZE);
-        notes.getStyleClass().add("operation-notes");
-        lines.getStyleClass().add("operation-lines");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         subscription = Subscription.combine(
-                shape.folded().subscribe(value -> arrange()),
-                shape.tight().subscribe(value -> arrange()),
+                Changes.follow(this::arrange, shape.folded(), shape.tight()),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
@@ -88,14 +84,13 @@ final class RunningView extends VBox {
         boolean tight = shape.tight().get();
         boolean folded = isBrief || shape.folded().get();
         if (tight) {
-            parts.add(StripContext.row(phase, title, StripContext.gap(), context.fold(shape), buttons));
-            parts.add(StripContext.row(bar, figures, StripContext.gap()));
+            parts.add(StripContext.row(phase, title, Parts.gap(), context.fold(shape), buttons));
+            parts.add(StripContext.row(bar, figures, Parts.gap()));
             if (!folded) {
                 parts.add(StripContext.row(pace));
             }
         } else {
-            parts.add(StripContext.row(
-                    phase, title, bar, figures, StripContext.gap(), pace, context.fold(shape), buttons));
+            parts.add(StripContext.row(phase, title, bar, figures, Parts.gap(), pace, context.fold(shape), buttons));
         }
         parts.add(notes);
         if (!folded) {
@@ -114,7 +109,7 @@ final class RunningView extends VBox {
         OperationPhase now = operation.phase();
         phase.setText(words.get("phase." + now.name().toLowerCase(Locale.ROOT)));
         phase.setTone(tone(now));
-        title.setText(words.get("kind." + plan.kind().name().toLowerCase(Locale.ROOT)));
+        title.setText(words.kind(plan));
         bar.setProgress(operation.fraction());
         bar.setAccessibleText(title.getText());
         Pill.setTone(bar, tone(now));
@@ -174,15 +169,13 @@ final class RunningView extends VBox {
         }
         shownButtons = wanted;
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
-        Button resume = context.button("running.resume", "mdi2p-play", model::resume);
-        Button retry = context.button("running.retry", "mdi2r-refresh", model::resume);
-        Button cancel = helped("running.cancel", "mdi2s-stop", model::cancel);
-        Button back = helped("running.back", "mdi2u-undo-variant", model::takeBack);
-        Button undo = helped("running.undo", "mdi2u-undo-variant", model::takeBack);
+        Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
+        Button retry = context.button("running.retry", "mdi2r-refresh", model::resume, "accent");
+        Button cancel = context.helped("running.cancel", "mdi2s-stop", model::cancel);
+        Button back = context.helped("running.back", "mdi2u-undo-variant", model::takeBack);
+        Button undo = context.helped("running.undo", "mdi2u-undo-variant", model::takeBack);
         Button close = context.button("running.close", "", model::dismiss);
         boolean hasWayBack = operation.canBeTakenBack();
-        resume.getStyleClass().add("accent");
-        retry.getStyleClass().add("accent");
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()
@@ -195,12 +188,6 @@ final class RunningView extends VBox {
                             case INTERRUPTED -> List.of(resume, hasWayBack ? back : cancel);
                             case DONE, CANCELLED -> hasWayBack ? List.of(undo, close) : List.of(close);
                         });
-    }
-
-    private Button helped(String id, String icon, Runnable action) {
-        Button button = context.button(id, icon, action);
-        StripContext.help(button, context.messages().get(id + ".help"));
-        return button;
     }
 
     private void showNotes(OperationWords words, OperationSummary operation) {
@@ -220,58 +207,42 @@ final class RunningView extends VBox {
             return;
         }
         notes.setUserData(wanted);
-        notes.getChildren().clear();
+        List<Node> shown = notes.getChildren();
+        shown.clear();
         if (!reason.isEmpty()) {
-            notes.getChildren()
-                    .add(note(
-                            Tone.DANGER,
-                            "mdi2a-alert-octagon",
-                            words.get("running.failed", reason),
-                            words.get("running.failed.help")));
+            String failed = words.get("running.failed", reason);
+            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", failed, words.get("running.failed.help")));
         } else if (interrupted) {
-            notes.getChildren().add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
+            shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
         }
         if (!problem.isEmpty()) {
-            notes.getChildren()
-                    .add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
+            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }
         if (!keysLeft.isEmpty()) {
             FindingWords findings = new FindingWords(context.messages().locale(), words::name, MOST_SLOTS);
-            notes.getChildren()
-                    .add(note(
-                            Tone.WARN,
-                            "mdi2a-alert",
-                            String.join("\n", findings.together(keysLeft).values()),
-                            words.get("running.keysLeft.help")));
+            String left = String.join("\n", findings.together(keysLeft).values());
+            shown.add(note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help")));
         }
         if (!awaited.isEmpty()) {
-            notes.getChildren().add(awaited(words, awaited, operation.progress().waitsForPerson()));
+            shown.add(awaited(words, awaited, operation.progress().waitsForPerson()));
         }
-        showHandOver(words, host, sentinel);
+        host.ifPresent(free -> shown.add(handOver(words, free)));
+        sentinel.ifPresent(free -> shown.add(handOver(
+                words.get("running.handOver.sentinel", free.hostAndPort()),
+                words.get("running.handOver.sentinel.help"))));
     }
 
-    private void showHandOver(OperationWords words, Optional<PlanStep.HandOver> host, Optional<NodeAddress> sentinel) {
-        host.ifPresent(free -> {
-            boolean isOne = free.nodes().size() == 1;
-            String nodes = words.names(free.nodes());
-            notes.getChildren()
-                    .add(handOver(
-                            isOne
-                                    ? words.get("running.handOver.one", nodes)
-                                    : words.get("running.handOver", free.host()),
-                            words.get(isOne ? "running.handOver.one.help" : "running.handOver.help", nodes)));
-        });
-        sentinel.ifPresent(free -> notes.getChildren()
-                .add(handOver(
-                        words.get("running.handOver.sentinel", free.hostAndPort()),
-                        words.get("running.handOver.sentinel.help"))));
+    private HBox handOver(OperationWords words, PlanStep.HandOver free) {
+        String nodes = words.names(free.nodes());
+        return free.nodes().size() == 1
+                ? handOver(words.get("running.handOver.one", nodes), words.get("running.handOver.one.help", nodes))
+                : handOver(words.get("running.handOver", free.host()), words.get("running.handOver.help", nodes));
     }
 
     private HBox handOver(String what, String help) {
         HBox note = note(Tone.INFO, "mdi2a-account-wrench", what, help);
-        Button done = context.button("running.handOver.done", "mdi2c-check", model::proceed);
+        Button done = context.button("running.handOver.done", "mdi2c-check", model::proceed, "accent");
         done.setId("operation-hand-over-done");
-        done.getStyleClass().add("accent");
         note.getChildren().add(done);
         return note;
     }
@@ -298,8 +269,7 @@ final class RunningView extends VBox {
             }
         }
         HBox.setHgrow(texts, Priority.ALWAYS);
-        HBox note = new HBox(new FontIcon(icon), texts);
-        note.getStyleClass().add("operation-note");
+        HBox note = Parts.row("operation-note", new FontIcon(icon), texts);
         Pill.setTone(note, tone);
         return note;
     }
@@ -312,13 +282,9 @@ final class RunningView extends VBox {
                 .subList(0, Math.min(MOST_LINES, operation.lines().size()));
         if (!wanted.equals(shownLines)) {
             shownLines = wanted;
-            lines.getChildren()
-                    .setAll(all.stream()
-                            .map(line -> new RunningLine(
-                                    context,
-                                    operation.progress().state().operation().plan(),
-                                    line.what()))
-                            .toList());
+            Plan plan = operation.progress().state().operation().plan();
+            lines.getChildren().clear();
+            all.forEach(line -> lines.getChildren().add(new RunningLine(context, plan, line.what())));
         }
         for (int i = 0; i < all.size(); i++) {
             ((RunningLine) lines.getChildren().get(i)).show(all.get(i), operation.isOver());

@@ -48,17 +48,21 @@ final class StagedBody {
     /** Beside each other, each scrolled by itself; or below each other, scrolled as one. */
     Region arranged(boolean stacked) {
         if (stacked) {
-            VBox all =
-                    new VBox(title("staged.moves"), steps, title("staged.nodes"), nodes, title("staged.risks"), risks);
-            all.getStyleClass().add("operation-stack");
+            VBox all = Parts.column(
+                    "operation-stack",
+                    title("staged.moves"),
+                    steps,
+                    title("staged.nodes"),
+                    nodes,
+                    title("staged.risks"),
+                    risks);
             return new DetailsScroll(all);
         }
-        HBox body = new HBox(
+        return Parts.row(
+                "operation-body",
                 section("staged.moves", steps, "staged-steps"),
                 section("staged.nodes", nodes, "staged-nodes"),
                 section("staged.risks", risks, "staged-risks"));
-        body.getStyleClass().add("operation-body");
-        return body;
     }
 
     private Label title(String key) {
@@ -68,9 +72,8 @@ final class StagedBody {
     private Region section(String title, Region content, String id) {
         DetailsScroll scroll = new DetailsScroll(content);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        VBox box = new VBox(title(title), scroll);
+        VBox box = Parts.column("operation-section", title(title), scroll);
         box.setId(id);
-        box.getStyleClass().add("operation-section");
         HBox.setHgrow(box, Priority.ALWAYS);
         return box;
     }
@@ -94,8 +97,7 @@ final class StagedBody {
     }
 
     private static Label figure(String text) {
-        Label label = Parts.label(text, "operation-figure");
-        label.setMinWidth(Region.USE_PREF_SIZE);
+        Label label = Parts.fixedLabel(text, "operation-figure");
         GridPane.setHalignment(label, HPos.RIGHT);
         return label;
     }
@@ -193,14 +195,12 @@ final class StagedBody {
 
     /** How the cluster has changed since, then the risks. */
     private Region risks(StagedPlan plan, PlanPreviewView preview, PlanStory story) {
-        VBox box = new VBox();
-        box.getStyleClass().add("plan-list");
+        VBox box = Parts.column("plan-list");
         for (PlanStaleness.Difference difference : plan.staleness().differences()) {
             Pill pill = new Pill(words.get("staged.stale"), difference.blocking() ? Tone.DANGER : Tone.WARN);
             Label text = Parts.paragraph(words.reason(difference.reason()));
             HBox.setHgrow(text, Priority.ALWAYS);
-            HBox line = new HBox(pill, text);
-            line.getStyleClass().add("plan-line");
+            HBox line = Parts.row("plan-line", pill, text);
             box.getChildren().add(line);
         }
         box.getChildren().add(preview.warnings(story));

@@ -49,6 +49,10 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
 
     /** Whether data can be lost, or it is likely to fail. */
     public boolean isDangerous() {
-        return preview.risks().stream().anyMatch(risk -> risk.level() == Risk.Level.HIGH);
+        return risks(Risk.Level.HIGH) > 0;
+    }
+
+    long risks(Risk.Level level) {
+        return preview.risks().stream().filter(risk -> risk.level() == level).count();
     }
 }

@@ -27,15 +27,14 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The plan that every drag, wizard and repair adds to. The cluster is looked at closely before anything is planned; nothing is changed
@@ -62,14 +61,10 @@ public final class StagedPlanViewModel {
     private Optional<ClusterSurvey> survey = Optional.empty();
     private boolean outdated;
     private final ReadOnlyBooleanWrapper lookingAtKeys = new ReadOnlyBooleanWrapper();
-    private Optional<AwaitedLook> awaitedKeys = Optional.empty();
-    private final ReadOnlyObjectWrapper<SurveyProgress.Counts> keysSeen =
-            new ReadOnlyObjectWrapper<>(SurveyProgress.Counts.NONE);
+    private final AwaitedLook awaitedKeys;
     private ClusterTopology compared = ClusterTopology.EMPTY;
-    private int look;
-    private Optional<AwaitedLook> awaited = Optional.empty();
-    private final ReadOnlyObjectWrapper<SurveyProgress.Counts> counts =
-            new ReadOnlyObjectWrapper<>(SurveyProgress.Counts.NONE);
+    private final LatestRequest look;
+    private final AwaitedLook awaited;
 
     /** What shall become of the plan after a fresh look at the cluster. */
     private interface PlanEdit {
@@ -80,6 +75,9 @@ public final class StagedPlanViewModel {
     public StagedPlanViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
+        look = new LatestRequest(windowThread);
+        awaited = new AwaitedLook(windowThread);
+        awaitedKeys = new AwaitedLook(windowThread);
         moment.deployment().subscribe((before, after) -> forget());
         moment.snapshot().subscribe(this::compare);
     }
@@ -96,7 +94,7 @@ public final class StagedPlanViewModel {
 
     /** How far that look is. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
-        return counts.getReadOnlyProperty();
+        return awaited.counts();
     }
 
     /** Whether the keys that would move are being looked at. */
@@ -106,13 +104,12 @@ public final class StagedPlanViewModel {
 
     /** How far that is: {@code questions} counts keys. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> keysSeen() {
-        return keysSeen.getReadOnlyProperty();
+        return awaitedKeys.counts();
     }
 
     /** Asks for no more keys; the plan stays, without what they would tell. */
     public void stopLookingAtKeys() {
-        awaitedKeys.ifPresent(AwaitedLook::cancel);
-        awaitedKeys = Optional.empty();
+        awaitedKeys.cancel();
         lookingAtKeys.set(false);
     }
 
@@ -124,11 +121,6 @@ public final class StagedPlanViewModel {
     /** Whether a step of staging can be taken back. */
     public ReadOnlyBooleanProperty undoable() {
         return undoable.getReadOnlyProperty();
-    }
-
-    /** The work that can be done on the deployment shown. */
-    public Optional<Operations> operations() {
-        return moment.deployment().get().flatMap(Deployment::operations);
     }
 
     /**
@@ -233,8 +225,8 @@ public final class StagedPlanViewModel {
 
     /** Forgets the wishes for which the cluster is being looked at. */
     public void stopLooking() {
-        look++;
-        awaited.ifPresent(AwaitedLook::cancel);
+        look.cancel();
+        awaited.cancel();
         wishes.clear();
         looking.set(false);
     }
@@ -281,7 +273,7 @@ public final class StagedPlanViewModel {
     }
 
     private void edit(PlanEdit edit) {
-        Optional<Operations> port = operations();
+        Optional<Operations> port = moment.operations();
         problem.set(Optional.empty());
         if (port.isEmpty()) {
             problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, Optional.empty())));
@@ -295,30 +287,21 @@ public final class StagedPlanViewModel {
             apply();
         } else {
             looking.set(true);
-            int asked = ++look;
-            AwaitedLook following = new AwaitedLook(windowThread, counts::set);
-            awaited = Optional.of(following);
-            port.get()
-                    .survey(Set.of(), following)
-                    .whenComplete((seen, failure) -> windowThread.execute(() -> looked(asked, seen, failure)));
+            look.await(port.get().survey(Set.of(), awaited.begin()), this::looked, this::notLooked);
         }
     }
 
-    private void looked(int asked, @Nullable ClusterSurvey seen, @Nullable Throwable failure) {
-        if (asked != look) {
-            return;
-        }
+    private void looked(ClusterSurvey seen) {
         looking.set(false);
-        if (seen == null) {
-            wishes.clear();
-            problem.set(Optional.of(new StagingProblem(
-                    StagingProblem.Kind.SURVEY_FAILED,
-                    Optional.ofNullable(failure).map(Reason::of))));
-            return;
-        }
         survey = Optional.of(seen);
         outdated = false;
         apply();
+    }
+
+    private void notLooked(Throwable failure) {
+        looking.set(false);
+        wishes.clear();
+        tell(StagingProblem.of(StagingProblem.Kind.SURVEY_FAILED, failure));
     }
 
     private void apply() {
@@ -352,12 +335,11 @@ public final class StagedPlanViewModel {
         Optional<Plan> plan = staged.get()
                 .map(StagedPlan::plan)
                 .filter(shown -> !shown.moves().isEmpty());
-        Optional<Operations> port = operations();
+        Optional<Operations> port = moment.operations();
         if (plan.isEmpty() || port.isEmpty()) {
             return;
         }
-        AwaitedLook following = new AwaitedLook(windowThread, keysSeen::set);
-        awaitedKeys = Optional.of(following);
+        SurveyProgress following = awaitedKeys.begin();
         lookingAtKeys.set(true);
         port.get()
                 .contents(plan.get(), following)

@@ -2,7 +2,6 @@ package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -46,8 +45,7 @@ final class StagedView extends VBox {
         summary.setTextId("staged-summary");
         pace = new PaceControl(words);
         pace.setOnChange(model.pace()::set);
-        apply = context.button("staged.apply", "mdi2p-play", model::apply);
-        apply.getStyleClass().add("accent");
+        apply = context.button("staged.apply", "mdi2p-play", model::apply, "accent");
         applyHolder = StripContext.holder(apply);
         operate = context.button("staged.operate", "", context.operate());
         subscription = Subscription.combine(
@@ -107,20 +105,17 @@ final class StagedView extends VBox {
         looked = Parts.label("", "operation-title");
         tell(model.staged().counts().get());
         HBox line = StripContext.row(
-                wheel, looked, StripContext.gap(), context.button("staged.stop", "", model.staged()::stopLooking));
+                wheel, looked, Parts.gap(), context.button("staged.stop", "", model.staged()::stopLooking));
         line.setId("staged-looking");
         return line;
     }
 
     private List<Node> header(StagedPlan plan, boolean looking) {
-        String kind = words.get("kind." + plan.plan().kind().name().toLowerCase(Locale.ROOT));
-        Label title = Parts.label(words.get("staged.title", kind), "operation-title");
-        title.setMinWidth(USE_PREF_SIZE);
+        Label title = Parts.fixedLabel(words.get("staged.title", words.kind(plan.plan())), "operation-title");
         summarize();
         Button undo = context.icon("staged.undo", "mdi2u-undo-variant", model.staged()::undo);
         undo.setDisable(!model.staged().undoable().get());
-        Button discard = context.button("staged.discard", "", model.staged()::clear);
-        StripContext.help(discard, words.get("staged.discard.help"));
+        Button discard = context.helped("staged.discard", "", model.staged()::clear);
         List<Node> tools = new ArrayList<>(List.of(undo));
         context.save()
                 .apply(plan.plan())
@@ -134,7 +129,7 @@ final class StagedView extends VBox {
         if (!shape.tight().get()) {
             HBox row = StripContext.row(icon, title, summary);
             row.getChildren().addAll(pills(plan, looking));
-            row.getChildren().addAll(StripContext.gap(), operate, pace);
+            row.getChildren().addAll(Parts.gap(), operate, pace);
             row.getChildren().addAll(tools);
             row.getChildren().addAll(ends);
             return List.of(row);
@@ -143,14 +138,14 @@ final class StagedView extends VBox {
         if (shape.folded().get()) {
             first.getChildren().addAll(pills(plan, looking));
         }
-        first.getChildren().addAll(StripContext.gap(), operate);
+        first.getChildren().addAll(Parts.gap(), operate);
         first.getChildren().addAll(ends);
         if (shape.folded().get()) {
             return List.of(first);
         }
         HBox second = StripContext.row(summary);
         second.getChildren().addAll(pills(plan, looking));
-        HBox third = StripContext.row(pace, StripContext.gap());
+        HBox third = StripContext.row(pace, Parts.gap());
         third.getChildren().addAll(tools);
         return List.of(first, second, third);
     }
@@ -167,12 +162,8 @@ final class StagedView extends VBox {
 
     private List<Node> pills(StagedPlan plan, boolean looking) {
         List<Node> pills = new ArrayList<>();
-        long serious = plan.preview().risks().stream()
-                .filter(risk -> risk.level() == Risk.Level.HIGH)
-                .count();
-        long others = plan.preview().risks().stream()
-                .filter(risk -> risk.level() == Risk.Level.MEDIUM)
-                .count();
+        long serious = plan.risks(Risk.Level.HIGH);
+        long others = plan.risks(Risk.Level.MEDIUM);
         if (serious > 0) {
             pills.add(new Pill(words.get("staged.risks.high", serious), Tone.DANGER));
         }

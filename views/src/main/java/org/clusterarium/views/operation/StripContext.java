@@ -4,15 +4,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.NodeGlyph;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.plan.PlanStoryBuilder;
@@ -48,26 +47,35 @@ public record StripContext(
         return new PlanStoryBuilder(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
     }
 
-    /** A node that the plan knows, be it a newcomer. */
-    NodeTag tag(Plan plan, NodeId node) {
+    /** The sign and the name of a node that the plan knows, be it a newcomer. */
+    HBox tag(Plan plan, NodeId node) {
         boolean master = moment.snapshot()
                 .get()
                 .topology()
                 .node(node)
                 .map(ClusterNode::isMaster)
                 .orElse(true);
-        return new NodeTag(words(plan).name(node), moment.shards().of(node), master);
+        NodeGlyph glyph = new NodeGlyph();
+        glyph.show(master, false, moment.shards().of(node));
+        HBox tag = Parts.row("node-tag", glyph, Parts.fixedLabel(words(plan).name(node)));
+        tag.setMinWidth(Region.USE_PREF_SIZE);
+        return tag;
     }
 
-    Button button(String id, String icon, Runnable action) {
-        Button button = new Button(messages.get(id));
-        button.setId("operation-" + id.substring(id.indexOf('.') + 1));
-        button.getStyleClass().add("compact");
-        button.setMinWidth(Region.USE_PREF_SIZE);
+    Button button(String id, String icon, Runnable action, String... styles) {
+        Button button =
+                Parts.button("operation-" + id.substring(id.indexOf('.') + 1), messages.get(id), action, "compact");
+        button.getStyleClass().addAll(styles);
         if (!icon.isEmpty()) {
             button.setGraphic(new FontIcon(icon));
         }
-        button.setOnAction(event -> action.run());
+        return button;
+    }
+
+    /** A button whose tooltip is the text {@code <id>.help}. */
+    Button helped(String id, String icon, Runnable action) {
+        Button button = button(id, icon, action);
+        button.setTooltip(new Tooltip(messages.get(id + ".help")));
         return button;
     }
 
@@ -81,13 +89,9 @@ public record StripContext(
         Button button = button(id, icon, action);
         button.setText("");
         button.getStyleClass().setAll("button", "flat", "icon-button", "compact");
-        help(button, messages.get(id));
+        button.setTooltip(new Tooltip(messages.get(id)));
         button.setAccessibleText(messages.get(id));
         return button;
-    }
-
-    static void help(Button button, String text) {
-        button.setTooltip(new Tooltip(text));
     }
 
     /** A control that cannot be used says why: its holder has the tooltip, for disabled controls show none. */
@@ -103,28 +107,8 @@ public record StripContext(
     }
 
     static HBox holder(Button button) {
-        HBox holder = new HBox(button);
-        holder.getStyleClass().add("operation-holder");
+        HBox holder = Parts.row("operation-holder", button);
         holder.setMinWidth(Region.USE_PREF_SIZE);
         return holder;
-    }
-
-    static Region gap() {
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
-    }
-
-    /** The name of a node with its sign. */
-    static final class NodeTag extends HBox {
-        NodeTag(String name, int shard, boolean master) {
-            NodeGlyph glyph = new NodeGlyph();
-            glyph.show(master, false, shard);
-            Label label = new Label(name);
-            label.setMinWidth(USE_PREF_SIZE);
-            getStyleClass().add("node-tag");
-            getChildren().setAll(glyph, label);
-            setMinWidth(USE_PREF_SIZE);
-        }
     }
 }

@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
@@ -16,6 +15,7 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Pill.Tone;
 
 /** An operation that an earlier session left unfinished: what the cluster shows of it, and the decision about it. */
@@ -34,10 +34,11 @@ final class UnfinishedBar extends VBox {
         clock = DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM)
                 .withLocale(context.messages().locale())
                 .withZone(ZoneId.systemDefault());
-        subscription = Subscription.combine(
-                model.left().left().subscribe(value -> build()),
-                model.left().problem().subscribe(value -> build()),
-                model.left().busy().subscribe(value -> build()));
+        subscription = Changes.follow(
+                this::build,
+                model.left().left(),
+                model.left().problem(),
+                model.left().busy());
     }
 
     void dispose() {
@@ -56,11 +57,9 @@ final class UnfinishedBar extends VBox {
         HBox note = RunningView.note(
                 Tone.WARN, "mdi2a-alert", title(words, operation) + more, found(words, operation.recovery()));
         boolean busy = model.left().busy().get();
-        Button resume = context.button("left.resume", "mdi2p-play", () -> model.resume(operation));
+        Button resume = context.button("left.resume", "mdi2p-play", () -> model.resume(operation), "accent");
         Button back = context.button("left.back", "mdi2u-undo-variant", () -> model.rollBack(operation));
-        Button leave = context.button("left.leave", "", () -> model.left().leave(operation));
-        StripContext.help(leave, words.get("left.leave.help"));
-        resume.getStyleClass().add("accent");
+        Button leave = context.helped("left.leave", "", () -> model.left().leave(operation));
         leave.setDisable(busy);
         shown = model.toChange();
         Optional<String> obstacle = busy ? Optional.of(words.get("left.busy")) : shown.map(words::obstacle);
@@ -91,10 +90,9 @@ final class UnfinishedBar extends VBox {
 
     private String title(OperationWords words, UnfinishedOperation operation) {
         OperationState state = operation.state();
-        String kind = words.get("kind." + state.operation().plan().kind().name().toLowerCase(Locale.ROOT));
         return words.get(
                 "left.title",
-                kind,
+                words.kind(state.operation().plan()),
                 clock.format(Instant.ofEpochMilli(operation.startedMillis())),
                 state.steps(StepStatus.DONE).size(),
                 state.operation().steps().size());

@@ -12,24 +12,23 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.UnfinishedOperation;
-import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** Operations that an earlier session left unfinished: asked for when a deployment is opened. Needs no toolkit. */
 public final class UnfinishedOperationsViewModel {
     private final MomentViewModel moment;
-    private final Executor windowThread;
+    private final LatestRequest question;
     private final Runnable onBegun;
     private final ReadOnlyObjectWrapper<List<UnfinishedOperation>> left = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
-    private int question;
 
     /** @param onBegun called when one of them goes on or back */
     UnfinishedOperationsViewModel(MomentViewModel moment, Executor windowThread, Runnable onBegun) {
         this.moment = moment;
-        this.windowThread = windowThread;
+        question = new LatestRequest(windowThread);
         this.onBegun = onBegun;
         moment.deployment().subscribe((before, after) -> {
             left.set(List.of());
@@ -68,43 +67,31 @@ public final class UnfinishedOperationsViewModel {
 
     /** Asks the port again; a port that cannot tell yet counts as having nothing to tell. */
     void ask() {
-        int asked = ++question;
+        question.cancel();
         busy.set(false);
-        port().ifPresent(port -> port.left()
-                .whenComplete((found, failure) -> windowThread.execute(() -> {
-                    if (asked == question && failure == null) {
-                        left.set(found);
-                    }
-                })));
+        moment.operations().ifPresent(port -> question.await(port.left(), left::set));
     }
 
     private void decide(Function<Operations, CompletionStage<?>> decision) {
         if (busy.get()) {
             return;
         }
-        int asked = ++question;
-        port().ifPresent(port -> {
+        moment.operations().ifPresent(port -> {
             busy.set(true);
             problem.set(Optional.empty());
-            decision.apply(port)
-                    .whenComplete((done, failure) ->
-                            windowThread.execute(() -> decided(asked, Optional.ofNullable(failure))));
+            question.await(decision.apply(port), done -> decided(), this::failed);
         });
     }
 
-    private void decided(int asked, Optional<? extends Throwable> failure) {
-        if (asked != question) {
-            return;
-        }
+    private void decided() {
         busy.set(false);
-        problem.set(failure.map(reason -> StagingProblem.of(StagingProblem.Kind.NOT_STARTED, reason)));
-        if (failure.isEmpty()) {
-            onBegun.run();
-            ask();
-        }
+        problem.set(Optional.empty());
+        onBegun.run();
+        ask();
     }
 
-    private Optional<Operations> port() {
-        return moment.deployment().get().flatMap(Deployment::operations);
+    private void failed(Throwable failure) {
+        busy.set(false);
+        problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure)));
     }
 }

@@ -2,20 +2,14 @@ package org.clusterarium.views.page;
 
 import javafx.geometry.VPos;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Priority;
 import org.clusterarium.views.control.Parts;
 
 /** Names and values below each other; values can be selected and copied. */
 public final class Fields extends GridPane {
     public Fields() {
         getStyleClass().add("page-fields");
-        ColumnConstraints names = new ColumnConstraints();
-        names.setMinWidth(USE_PREF_SIZE);
-        ColumnConstraints values = new ColumnConstraints();
-        values.setHgrow(Priority.ALWAYS);
-        getColumnConstraints().setAll(names, values);
+        Parts.namesAndValues(this);
     }
 
     public void add(String name, String value) {

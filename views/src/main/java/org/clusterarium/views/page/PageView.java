@@ -31,9 +31,9 @@ public final class PageView extends HBox {
     private final Messages texts;
     private final Label answer = Parts.paragraph("", "page-answer");
     private final Label detail = Parts.paragraph("", "page-detail");
-    private final VBox notes = new VBox();
-    private final HBox tools = new HBox();
-    private final VBox main = new VBox();
+    private final VBox notes = Parts.column("page-notes");
+    private final HBox tools = Parts.row("page-tools");
+    private final VBox main = Parts.column("page-main");
     private final VBox column = new VBox();
     private Runnable onClose = () -> {};
 
@@ -43,9 +43,6 @@ public final class PageView extends HBox {
         getStyleClass().add("page");
         Parts.style(this, PageView.class, "Page.css");
         answer.setId("page-answer");
-        notes.getStyleClass().add("page-notes");
-        tools.getStyleClass().add("page-tools");
-        main.getStyleClass().add("page-main");
         main.getChildren().setAll(answer, detail, notes, tools, body);
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox.setHgrow(main, Priority.ALWAYS);
@@ -74,8 +71,7 @@ public final class PageView extends HBox {
      */
     public void say(String sentence, String next) {
         answer.setText(sentence);
-        detail.setText(next);
-        Parts.show(detail, !next.isEmpty());
+        Parts.showText(detail, next);
     }
 
     /** What is missing or worth knowing besides, a line each. They can be selected and copied. */
@@ -84,17 +80,10 @@ public final class PageView extends HBox {
         Parts.show(notes, !lines.isEmpty());
     }
 
-    /** Controls between the answer and the evidence; those after {@link #gap()} stand at the right. */
+    /** Controls between the answer and the evidence; those after {@link Parts#gap()} stand at the right. */
     public void tools(Node... controls) {
         tools.getChildren().setAll(controls);
         Parts.show(tools, true);
-    }
-
-    /** Room between the tools at the left and those at the right. */
-    public static Region gap() {
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
     }
 
     /** Opens the column at the right, or changes what it shows. It can be scrolled. */

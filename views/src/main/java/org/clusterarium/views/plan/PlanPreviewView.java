@@ -66,8 +66,7 @@ public final class PlanPreviewView extends VBox {
         for (PlanStory.Figure figure : story.figures()) {
             Label value = Parts.label(figure.value(), "plan-figure");
             Label unit = Parts.label(figure.unit(), "muted");
-            HBox both = new HBox(value, unit);
-            both.getStyleClass().add("plan-figure-box");
+            HBox both = Parts.row("plan-figure-box", value, unit);
             row.getChildren().add(both);
         }
         return row;
@@ -113,14 +112,12 @@ public final class PlanPreviewView extends VBox {
             String place = story.hosts().getOrDefault(node.id(), "");
             if (!place.equals(host)) {
                 host = place;
-                Label title = muted(texts.get("host", host));
-                title.getStyleClass().add("plan-host");
+                Label title = Parts.label(texts.get("host", host), "muted", "plan-host");
                 grid.add(title, 0, row++, 4, 1);
             }
             NodeGlyph glyph = new NodeGlyph();
             glyph.show(node.master(), false, node.shard());
-            Label name = new Label(node.name());
-            name.setMinWidth(USE_PREF_SIZE);
+            Label name = Parts.fixedLabel(node.name());
             name.getStyleClass().add(node.changed() ? "strong" : "muted");
             SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, most), node.shard());
             GridPane.setHgrow(bar, Priority.ALWAYS);
@@ -137,9 +134,7 @@ public final class PlanPreviewView extends VBox {
                 GridPane.setHgrow(both, Priority.SOMETIMES);
                 both.setAlignment(Pos.CENTER_LEFT);
                 node.load().ifPresent(load -> {
-                    Label share = muted(load);
-                    share.getStyleClass().add("small");
-                    share.setMinWidth(USE_PREF_SIZE);
+                    Label share = Parts.fixedLabel(load, "muted", "small");
                     both.getChildren().add(share);
                 });
                 grid.add(both, 3, row);
@@ -149,17 +144,15 @@ public final class PlanPreviewView extends VBox {
             row++;
         }
         int hidden = story.unchanged() + Math.max(0, story.nodes().size() - MOST_NODES);
-        VBox box = new VBox(grid);
-        box.getStyleClass().add("plan-list");
+        VBox box = Parts.column("plan-list", grid);
         if (hidden > 0) {
-            box.getChildren().add(muted(texts.get("more", quantities.count(hidden), row)));
+            box.getChildren().add(Parts.label(texts.get("more", quantities.count(hidden), row), "muted"));
         }
         return box;
     }
 
     private Node steps(List<PlanStory.Step> steps) {
-        VBox list = new VBox();
-        list.getStyleClass().add("plan-list");
+        VBox list = Parts.column("plan-list");
         int number = 1;
         for (PlanStory.Step step : steps.stream().limit(MOST_STEPS).toList()) {
             Label count = Parts.label(number++ + ".", "plan-number");
@@ -168,7 +161,8 @@ public final class PlanPreviewView extends VBox {
             list.getChildren().add(line(count, told));
         }
         if (steps.size() > MOST_STEPS) {
-            list.getChildren().add(muted(texts.get("moreSteps", quantities.count(steps.size() - MOST_STEPS))));
+            list.getChildren()
+                    .add(Parts.label(texts.get("moreSteps", quantities.count(steps.size() - MOST_STEPS)), "muted"));
         }
         return list;
     }
@@ -181,14 +175,9 @@ public final class PlanPreviewView extends VBox {
     private static HBox line(Label first, Node text) {
         first.setMinWidth(USE_PREF_SIZE);
         HBox.setHgrow(text, Priority.ALWAYS);
-        HBox line = new HBox(first, text);
+        HBox line = Parts.row("plan-line", first, text);
         line.setAlignment(Pos.TOP_LEFT);
-        line.getStyleClass().add("plan-line");
         return line;
-    }
-
-    private static Label muted(String text) {
-        return Parts.label(text, "muted");
     }
 
     /** A share of the slots before (thin, above) and after (wide, below), on one scale for all bars of a plan. */

@@ -2,7 +2,6 @@ package org.clusterarium.views.sentinel;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -30,8 +29,8 @@ public final class SentinelView extends VBox {
     private final SentinelViewModel viewModel;
     private final Messages texts;
     private final ScrollPane scroll = new ScrollPane();
-    private final VBox cards = new VBox();
-    private final Label problem = Parts.paragraph("");
+    private final VBox cards = Parts.column("sentinel-cards");
+    private final Label problem = Parts.paragraph("", "obstacle");
     private final Subscription updates;
 
     public SentinelView(SentinelViewModel viewModel, Messages texts) {
@@ -39,11 +38,8 @@ public final class SentinelView extends VBox {
         this.texts = texts;
         setId("sentinels");
         Parts.style(this, SentinelView.class, "Sentinel.css");
-        cards.getStyleClass().add("sentinel-cards");
-        problem.getStyleClass().add("obstacle");
         problem.setId("sentinel-problem");
-        VBox content = new VBox(problem, cards);
-        content.getStyleClass().add("sentinel-cards");
+        VBox content = Parts.column("sentinel-cards", problem, cards);
         scroll.setContent(content);
         scroll.getStyleClass().add("bare-scroll");
         scroll.setFitToWidth(true);
@@ -52,17 +48,13 @@ public final class SentinelView extends VBox {
         getChildren().setAll(panel);
         setMinHeight(0);
         updates = Subscription.combine(
-                viewModel.board().subscribe(this::show), viewModel.problem().subscribe(this::tell));
+                viewModel.board().subscribe(this::show),
+                viewModel.problem().subscribe(reason -> Parts.showText(problem, reason.orElse(""))));
     }
 
     public void dispose() {
         updates.unsubscribe();
         viewModel.dispose();
-    }
-
-    private void tell(Optional<String> reason) {
-        problem.setText(reason.orElse(""));
-        Parts.show(problem, reason.isPresent());
     }
 
     private void show(SentinelBoard board) {
@@ -74,21 +66,16 @@ public final class SentinelView extends VBox {
         Label verdict = Parts.paragraph(master.verdict(), "sentinel-verdict");
         Pill.setTone(verdict, master.tone());
         HBox.setHgrow(verdict, Priority.ALWAYS);
-        HBox head = new HBox(name, verdict);
+        HBox head = Parts.row("sentinel-head", name, verdict);
         // the table below may be wider than the panel; the sentence must not be
         head.maxWidthProperty().bind(scroll.viewportBoundsProperty().map(room -> room.getWidth()));
-        head.getStyleClass().add("sentinel-head");
         FlowPane actions = new FlowPane(
                 button("failOver", "mdi2s-swap-horizontal", () -> viewModel.failOver(master.name())),
                 button("forget", "mdi2b-broom", () -> viewModel.forgetDead(master.name())));
         actions.getStyleClass().add("sentinel-actions");
-        VBox card = new VBox(head, matrix(master.rows()));
-        master.replicas().forEach(replica -> {
-            Label line = Parts.paragraph(replica, "small");
-            card.getChildren().add(line);
-        });
+        VBox card = Parts.column("sentinel-card", head, matrix(master.rows()));
+        master.replicas().forEach(replica -> card.getChildren().add(Parts.paragraph(replica, "small")));
         card.getChildren().add(actions);
-        card.getStyleClass().add("sentinel-card");
         card.setAccessibleRole(AccessibleRole.TEXT);
         card.setFocusTraversable(true);
         card.setAccessibleText(master.name() + ". " + master.verdict());
@@ -96,8 +83,8 @@ public final class SentinelView extends VBox {
     }
 
     private Button button(String key, String icon, Runnable action) {
-        Button button = Parts.button("sentinel-" + key, texts.get("action." + key), new FontIcon(icon), action);
-        button.getStyleClass().add("compact");
+        Button button =
+                Parts.button("sentinel-" + key, texts.get("action." + key), new FontIcon(icon), action, "compact");
         Hint.explain(button, texts.get("action." + key + ".help"));
         return button;
     }
@@ -125,16 +112,14 @@ public final class SentinelView extends VBox {
     }
 
     private Label heading(String column) {
-        Label label = Parts.label(texts.get("column." + column), "muted", "small");
-        label.setMinWidth(USE_PREF_SIZE);
+        Label label = Parts.fixedLabel(texts.get("column." + column), "muted", "small");
         Hint.explain(label, texts.get("column." + column + ".help"));
         return label;
     }
 
     /** What differs is marked by shape and colour. */
     private static Label cell(Cell cell) {
-        Label label = new Label(cell.text());
-        label.setMinWidth(USE_PREF_SIZE);
+        Label label = Parts.fixedLabel(cell.text());
         if (cell.isOdd()) {
             label.setGraphic(new FontIcon("mdi2a-alert"));
             label.getStyleClass().add("sentinel-odd");

@@ -16,7 +16,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.text.Failures;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -71,8 +70,7 @@ public final class SentinelViewModel {
     }
 
     private void plan(Function<ClusterSurvey, Plan> planner) {
-        Optional<Operations> operations =
-                moment.live().get() ? moment.deployment().get().flatMap(Deployment::operations) : Optional.empty();
+        Optional<Operations> operations = moment.live().get() ? moment.operations() : Optional.empty();
         if (operations.isEmpty()) {
             problem.set(Optional.of(texts.get("problem.past")));
             return;

@@ -21,6 +21,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
 import org.clusterarium.views.wizard.catalog.WizardCatalog;
+import org.clusterarium.views.wizard.catalog.WizardForms;
 import org.clusterarium.views.wizard.catalog.WizardGate;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
@@ -90,7 +91,7 @@ final class WizardDialogs extends StackPane {
     /** The view is made with the first wizard: a start of the window need not wait for it. */
     private void open(WizardRequest request) {
         if (view.isEmpty()) {
-            view = Optional.of(new WizardView(frame, WizardCatalog::form, language));
+            view = Optional.of(new WizardView(frame, WizardForms::of, language));
             view.ifPresent(getChildren()::setAll);
         }
         frame.open(request);

@@ -10,7 +10,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.util.StringConverter;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.control.Parts;
@@ -24,7 +23,7 @@ final class HeatBar extends HBox {
     private final Messages messages;
     private final HeatWords words;
     private final ToggleButton pause = new ToggleButton("", new FontIcon("mdi2p-pause"));
-    private final HBox scale = new HBox();
+    private final HBox scale = Parts.row("heat-scale");
     private final Label note = Parts.label("", "muted", "small");
     private HeatScale shown = HeatScale.EMPTY;
 
@@ -39,7 +38,6 @@ final class HeatBar extends HBox {
         pause.setTooltip(new Tooltip(messages.get("heat.pause")));
         pause.setAccessibleText(messages.get("heat.pause"));
         pause.selectedProperty().bindBidirectional(viewModel.paused());
-        scale.getStyleClass().add("heat-scale");
         scale.setId("heat-scale");
         note.setId("heat-note");
         getChildren().addAll(chooser(), pause, scale, note);
@@ -50,17 +48,7 @@ final class HeatBar extends HBox {
         ChoiceBox<Measure> box = new ChoiceBox<>();
         box.setId("slot-colour");
         box.getItems().setAll(Measure.values());
-        box.setConverter(new StringConverter<>() {
-            @Override
-            public String toString(Measure measure) {
-                return messages.get(HeatWords.key("heat.name", measure));
-            }
-
-            @Override
-            public Measure fromString(String name) {
-                throw new UnsupportedOperationException("Nothing is typed here");
-            }
-        });
+        box.setConverter(Parts.names(measure -> messages.get(HeatWords.key("heat.name", measure))));
         box.valueProperty().bindBidirectional(viewModel.measure());
         box.setTooltip(new Tooltip(messages.get("heat.choose")));
         Spoken.name(box, messages.get("heat.choose"));
@@ -77,11 +65,7 @@ final class HeatBar extends HBox {
             scale.getChildren().setAll(heat.map(this::steps).orElse(List.of()));
         }
         Parts.show(scale, !now.bounds().isEmpty());
-        String text = remark(heat);
-        if (!text.equals(note.getText())) {
-            note.setText(text);
-        }
-        Parts.show(note, !text.isEmpty());
+        Parts.showText(note, remark(heat));
     }
 
     private List<Node> steps(SlotHeat heat) {
@@ -97,9 +81,8 @@ final class HeatBar extends HBox {
     }
 
     private static Label step(int level, String text, String help) {
-        Label step = new Label(text);
+        Label step = Parts.fixedLabel(text);
         step.getStyleClass().addAll("heat-step", "heat-" + level);
-        step.setMinWidth(USE_PREF_SIZE);
         step.setTooltip(new Tooltip(help));
         return step;
     }

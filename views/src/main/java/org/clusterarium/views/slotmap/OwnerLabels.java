@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
 import org.clusterarium.views.control.WordPlaces;
 import org.clusterarium.views.control.WordPlaces.Box;
-import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -77,13 +75,13 @@ final class OwnerLabels {
     }
 
     private void draw(GraphicsContext graphics, Box box, String text, SlotState state) {
-        Palette palette = brush.palette();
         boolean bad = state == SlotState.DOWN || state == SlotState.HOLE;
-        graphics.setFill(palette.color(Token.SURFACE, 0.84));
-        graphics.fillRoundRect(box.left(), box.top(), box.width(), box.height(), box.height(), box.height());
-        graphics.setFill(palette.color(bad ? Token.DANGER : Token.TEXT));
-        double middle = box.top() + box.height() / 2;
-        brush.text(graphics, text, box.left() + box.width() / 2, middle, Lettering.BADGE, TextAlignment.CENTER);
+        brush.tag(
+                graphics,
+                text,
+                box,
+                bad ? Token.DANGER : Token.TEXT,
+                brush.palette().color(Token.SURFACE, 0.84));
     }
 
     /** Slots, or what they hold once all of them were measured. */

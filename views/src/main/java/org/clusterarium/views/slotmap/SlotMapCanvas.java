@@ -199,9 +199,6 @@ final class SlotMapCanvas {
         places.take(new Box(x - gutter(), y, width, height));
         places.take(
                 Box.around(grid.x(slot) + grid.cellWidth() / 2, grid.y(slot) + grid.cellHeight() / 2, height, height));
-        graphics.setFill(palette.color(Token.SCRUBBER));
-        graphics.fillRoundRect(x, y, width, height, height, height);
-        graphics.setFill(palette.color(Token.BACKGROUND));
-        brush.text(graphics, text, x + width / 2, y + height / 2, Lettering.BADGE, TextAlignment.CENTER);
+        brush.tag(graphics, text, new Box(x, y, width, height), Token.BACKGROUND, palette.color(Token.SCRUBBER));
     }
 }

@@ -93,11 +93,9 @@ public final class SlotMapView extends StackPane implements FrameView {
         heatWords = new HeatWords(messages);
         skew = new SkewBanner(messages);
         largest = new LargestSlots(viewModel, messages);
-        colours = new HBox(heatBar, largest, legend);
-        colours.getStyleClass().add("slot-colours");
+        colours = Parts.row("slot-colours", heatBar, largest, legend);
         HBox.setHgrow(legend, Priority.ALWAYS);
-        VBox content = new VBox(colours, skew, canvas);
-        content.getStyleClass().add("slot-map");
+        VBox content = Parts.column("slot-map", colours, skew, canvas);
         VBox.setVgrow(canvas, Priority.ALWAYS);
         Panel panel = new Panel(messages.get("title"), content);
         panel.addAfterTitle(coverage);

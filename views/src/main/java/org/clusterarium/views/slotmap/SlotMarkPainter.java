@@ -2,7 +2,6 @@ package org.clusterarium.views.slotmap;
 
 import java.util.List;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
@@ -154,11 +153,8 @@ final class SlotMarkPainter {
                 .limit(MOST_LABELLED)
                 .flatMap(range -> beside(grid, range, width, height).stream())
                 .toList());
-        graphics.setFill(brush.palette().color(Token.BACKGROUND, 0.88));
-        graphics.fillRoundRect(box.left(), box.top(), width, height, height, height);
-        graphics.setFill(brush.palette().color(key.equals("mark.moving") ? Token.ACCENT : Token.SCRUBBER));
-        double middle = box.top() + height / 2;
-        brush.text(graphics, text, box.left() + width / 2, middle, Lettering.BADGE, TextAlignment.CENTER);
+        Token ink = key.equals("mark.moving") ? Token.ACCENT : Token.SCRUBBER;
+        brush.tag(graphics, text, box, ink, brush.palette().color(Token.BACKGROUND, 0.88));
     }
 
     /** After the end of a range, before its beginning, below and above it; all on the map. */

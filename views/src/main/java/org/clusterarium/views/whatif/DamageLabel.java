@@ -1,6 +1,7 @@
 package org.clusterarium.views.whatif;
 
 import javafx.scene.control.Label;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.whatif.Outlook.Damage;
@@ -14,8 +15,7 @@ final class DamageLabel extends Label {
     DamageLabel(Messages texts) {
         this.texts = texts;
         getStyleClass().add("small");
-        setWrapText(true);
-        setMinHeight(USE_PREF_SIZE);
+        Parts.wrapped(this);
     }
 
     /** @param hasSlots whether it is a cluster */

@@ -9,7 +9,6 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.control.Spinner;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -40,7 +39,7 @@ final class ForecastView extends VBox {
     private final ProgressBar progress = new ProgressBar();
     private final Label progressText = new Label();
     private final HBox progressRow = new HBox();
-    private final VBox answer = new VBox();
+    private final VBox answer = Parts.column("forecast-answer");
     private final GridPane answers = new GridPane();
     private final Label problem = Parts.paragraph("", "obstacle");
     private final Label outdated = Parts.paragraph("", "forecast-outdated");
@@ -58,17 +57,13 @@ final class ForecastView extends VBox {
         Label title = Parts.label(texts.get("title").toUpperCase(texts.locale()), "section-title");
         problem.setId("forecast-problem");
         answers.getStyleClass().add("forecast-answers");
-        answer.getStyleClass().add("forecast-answer");
         outdated.setText(texts.get("outdated"));
         subscriptions.add(viewModel.isOutdated().subscribe(is -> Parts.show(outdated, is)));
         fillProgress();
         getChildren().setAll(palette, title, timeoutRow(), cut(), buttons(), progressRow, problem, answer, answers);
         subscriptions.add(viewModel.isOffered().subscribe(offered -> Parts.show(this, offered)));
         subscriptions.add(viewModel.progress().subscribe(this::showProgress));
-        subscriptions.add(viewModel.problem().subscribe(text -> {
-            problem.setText(text);
-            Parts.show(problem, !text.isEmpty());
-        }));
+        subscriptions.add(viewModel.problem().subscribe(text -> Parts.showText(problem, text)));
         subscriptions.add(viewModel.shown().subscribe(this::showAnswer));
         // on a projector the answer is below the edge; while more runs come in, the user may scroll away
         subscriptions.add(viewModel
@@ -94,23 +89,15 @@ final class ForecastView extends VBox {
     }
 
     private HBox timeoutRow() {
-        Spinner<Integer> timeout = new NumberSpinner(
+        NumberSpinner timeout = new NumberSpinner(
                 LEAST_TIMEOUT, MOST_TIMEOUT, viewModel.timeoutMillis().get(), TIMEOUT_STEP);
         timeout.setId("forecast-timeout");
         timeout.getStyleClass().add("forecast-timeout");
-        subscriptions.add(timeout.valueProperty().subscribe(value -> {
-            if (value != null) {
-                viewModel.timeoutMillis().set(value);
-            }
-        }));
-        subscriptions.add(viewModel
-                .timeoutMillis()
-                .subscribe(now -> timeout.getValueFactory().setValue(now.intValue())));
+        subscriptions.add(timeout.bindTo(viewModel.timeoutMillis()));
         Label label = new Label();
         label.setLabelFor(timeout);
         Hint.explain(timeout, texts.get("timeout.help"));
-        HBox row = new HBox(label, timeout);
-        row.getStyleClass().add("whatif-head");
+        HBox row = Parts.row("whatif-head", label, timeout);
         subscriptions.add(viewModel.timeoutKind().subscribe(kind -> {
             Parts.show(row, kind != TimeoutKind.NONE);
             label.setText(texts.get("timeout." + kind.name()));
@@ -119,9 +106,7 @@ final class ForecastView extends VBox {
     }
 
     private CheckBox cut() {
-        CheckBox cut = new CheckBox(texts.get("cut"));
-        cut.setId("forecast-cut");
-        cut.selectedProperty().bindBidirectional(viewModel.cut());
+        CheckBox cut = Parts.check("forecast-cut", texts.get("cut"), viewModel.cut());
         Hint.explain(cut, texts.get("cut.help"));
         return cut;
     }
@@ -135,8 +120,7 @@ final class ForecastView extends VBox {
     }
 
     private Button button(String name, Runnable action) {
-        Button button = Parts.button("forecast-" + name, texts.get(name), action);
-        button.getStyleClass().add("compact");
+        Button button = Parts.button("forecast-" + name, texts.get(name), action, "compact");
         Hint.explain(button, texts.get(name + ".help"));
         return button;
     }
@@ -167,16 +151,12 @@ final class ForecastView extends VBox {
         Parts.show(answer, shown.isPresent());
         shown.ifPresent(known -> {
             Label question = Parts.paragraph(known.title(), "muted", "small");
-            Label sentence = Parts.paragraph(viewModel.sentence(known));
+            Label sentence = Parts.paragraph(viewModel.sentence(known), "whatif-verdict");
             sentence.setId("forecast-sentence");
-            sentence.getStyleClass().add("whatif-verdict");
             bars.show(known.histogram());
             bars.setOnBar(bar -> viewModel.watch(known, bar));
             answer.getChildren().addAll(question, outdated, sentence, bars);
-            viewModel.details(known).forEach(line -> {
-                Label detail = Parts.paragraph(line, "small");
-                answer.getChildren().add(detail);
-            });
+            viewModel.details(known).forEach(line -> answer.getChildren().add(Parts.paragraph(line, "small")));
             Label assumptions = Parts.paragraph(viewModel.assumptions(known), "muted", "small");
             answer.getChildren().add(assumptions);
         });
@@ -192,8 +172,7 @@ final class ForecastView extends VBox {
             title.setMnemonicParsing(false);
             title.setWrapText(true);
             title.setOnAction(event -> viewModel.show(one));
-            Label brief = new Label(one.brief());
-            brief.setMinWidth(USE_PREF_SIZE);
+            Label brief = Parts.fixedLabel(one.brief());
             answers.addRow(i, title, brief);
         }
     }

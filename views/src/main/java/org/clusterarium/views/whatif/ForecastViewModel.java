@@ -33,7 +33,6 @@ import org.clusterarium.model.watch.WhatIfQuestion;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
-import org.jspecify.annotations.Nullable;
 
 /** How long an outage would last: asked of simulations, and compared with what would be if the cluster were set or built differently. */
 public final class ForecastViewModel {
@@ -306,7 +305,12 @@ public final class ForecastViewModel {
                         }))
                 .whenComplete((forecast, failure) -> windowThread.execute(() -> {
                     if (mine == number) {
-                        finish(asked, Optional.ofNullable(forecast), failure);
+                        if (failure == null) {
+                            keep(answer(asked.question(), forecast));
+                        } else {
+                            tellTrouble(Optional.of(Failures.message(failure)));
+                        }
+                        next();
                     }
                 }));
     }
@@ -316,22 +320,12 @@ public final class ForecastViewModel {
         shown.set(Optional.of(answer(asked.question(), news)));
     }
 
-    private void finish(Asked asked, Optional<Forecast> forecast, @Nullable Throwable failure) {
-        if (forecast.isPresent()) {
-            Answer answer = answer(asked.question(), forecast.get());
-            shown.set(Optional.of(answer));
-            List<Answer> all = new ArrayList<>(answers.get());
-            all.removeIf(before -> before.title().equals(answer.title()));
-            all.add(answer);
-            answers.set(List.copyOf(all.subList(Math.max(0, all.size() - MOST_ANSWERS), all.size())));
-        } else {
-            tellTrouble(Optional.of(reason(failure)));
-        }
-        next();
-    }
-
-    private static String reason(@Nullable Throwable failure) {
-        return failure == null ? "" : Failures.message(failure);
+    private void keep(Answer answer) {
+        shown.set(Optional.of(answer));
+        List<Answer> all = new ArrayList<>(answers.get());
+        all.removeIf(before -> before.title().equals(answer.title()));
+        all.add(answer);
+        answers.set(List.copyOf(all.subList(Math.max(0, all.size() - MOST_ANSWERS), all.size())));
     }
 
     private Answer answer(WhatIfQuestion question, Forecast forecast) {

@@ -48,8 +48,7 @@ public final class NextFailureView extends GridPane {
         Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
-            Label name = Parts.label(host.name(), "strong");
-            name.setMinWidth(USE_PREF_SIZE);
+            Label name = Parts.fixedLabel(host.name(), "strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(host.alone(), viewModel.hasSlots().get());
             addRow(getRowCount(), name, damage);

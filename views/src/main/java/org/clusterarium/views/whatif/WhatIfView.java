@@ -29,8 +29,8 @@ import org.clusterarium.views.words.Messages;
 public final class WhatIfView extends VBox {
     private final WhatIfViewModel viewModel;
     private final Messages texts;
-    private final VBox hosts = new VBox();
-    private final VBox forecast = new VBox();
+    private final VBox hosts = Parts.column("whatif-hosts");
+    private final VBox forecast = Parts.column("whatif-forecast");
     private final CheckBox coverage = new CheckBox("cluster-require-full-coverage");
     private final Label knowledge = Parts.paragraph("", "muted", "small");
     private final Map<String, ToggleButton> hostToggles = new TreeMap<>();
@@ -47,24 +47,13 @@ public final class WhatIfView extends VBox {
         setId("whatif");
         getStyleClass().add("whatif");
         Parts.style(this, WhatIfView.class, "WhatIf.css");
-        Button clear = new Button(texts.get("clear"));
-        clear.setId("whatif-clear");
-        clear.getStyleClass().add("compact");
-        clear.setMinWidth(USE_PREF_SIZE);
-        clear.setOnAction(event -> viewModel.clear());
+        Button clear = Parts.button("whatif-clear", texts.get("clear"), viewModel::clear, "compact");
         Label intro = Parts.paragraph(texts.get("intro"), "muted", "small");
         intro.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(intro, Priority.ALWAYS);
-        HBox head = new HBox(intro, clear);
-        head.getStyleClass().add("whatif-head");
-        hosts.getStyleClass().add("whatif-hosts");
-        forecast.getStyleClass().add("whatif-forecast");
+        HBox head = Parts.row("whatif-head", intro, clear);
         forecast.setId("whatif-forecast");
-        CheckBox answers = new CheckBox(texts.get("answers"));
-        answers.setId("whatif-answers");
-        answers.setWrapText(true);
-        answers.setMinHeight(USE_PREF_SIZE);
-        answers.selectedProperty().bindBidirectional(viewModel.answers());
+        CheckBox answers = Parts.wrapped(Parts.check("whatif-answers", texts.get("answers"), viewModel.answers()));
         coverage.setId("whatif-coverage");
         coverage.setMnemonicParsing(false);
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
@@ -140,10 +129,8 @@ public final class WhatIfView extends VBox {
             }
             hostToggles.put(host.name(), toggle);
             hostMarks.put(host.name(), mark);
-            HBox line = new HBox(toggle, mark);
-            line.getStyleClass().add("whatif-head");
-            VBox row = new VBox(line, nodes);
-            row.getStyleClass().add("whatif-row");
+            HBox line = Parts.row("whatif-head", toggle, mark);
+            VBox row = Parts.column("whatif-row", line, nodes);
             rows.add(row);
         }
         hosts.getChildren().setAll(rows);
@@ -188,9 +175,8 @@ public final class WhatIfView extends VBox {
         Pill.setTone(icon, DamageLabel.tone(line.damage()));
         icon.setMinWidth(USE_PREF_SIZE);
         Label text = Parts.paragraph(line.text(), "small");
-        HBox row = new HBox(icon, text);
+        HBox row = Parts.row("whatif-line", icon, text);
         row.setMinHeight(USE_PREF_SIZE);
-        row.getStyleClass().add("whatif-line");
         return row;
     }
 

@@ -16,7 +16,6 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
-import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
@@ -27,11 +26,11 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.whatif.Outlook.NodeChoice;
 import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.NodeNames;
 
 /**
  * What would happen if hosts or nodes died at the moment shown; nothing is done to them. Whether the cluster requires full coverage is asked once
@@ -53,12 +52,12 @@ public final class WhatIfViewModel {
     }
 
     private final MomentViewModel moment;
-    private OutlookWriter writer;
-    private final Executor windowThread;
+    private Messages texts;
+    private final LatestRequest question;
     private final Set<String> hosts = new TreeSet<>();
     private final Set<NodeId> nodes = new TreeSet<>();
     private final BooleanProperty answers = new SimpleBooleanProperty(true);
-    private final BooleanProperty fullCoverage = new SimpleBooleanProperty(true);
+    private boolean fullCoverage = true;
     private final ReadOnlyObjectWrapper<Knowledge> knowledge = new ReadOnlyObjectWrapper<>(Knowledge.ASSUMED);
     private final ReadOnlyObjectWrapper<List<HostChoice>> choices = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Outlook>> outlook = new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -67,13 +66,12 @@ public final class WhatIfViewModel {
     private DeploymentSnapshot seen = DeploymentSnapshot.EMPTY;
     private long restMicros;
     private boolean asked;
-    private int question;
 
     /** @param windowThread runs a task later on the thread of the window */
     public WhatIfViewModel(MomentViewModel moment, Messages texts, Executor windowThread) {
         this.moment = moment;
-        this.windowThread = windowThread;
-        writer = new OutlookWriter(texts);
+        question = new LatestRequest(windowThread);
+        this.texts = texts;
         moment.deployment().subscribe(deployment -> {
             forget();
             answers.set(deployment.flatMap(Deployment::lab).isEmpty());
@@ -82,7 +80,7 @@ public final class WhatIfViewModel {
 
     /** Puts everything into other words from now on; what was chosen stays. */
     public void speak(Messages texts) {
-        writer = new OutlookWriter(texts);
+        this.texts = texts;
         compute();
     }
 
@@ -103,7 +101,7 @@ public final class WhatIfViewModel {
 
     /** {@code cluster-require-full-coverage}, as far as known. */
     public boolean requiresFullCoverage() {
-        return fullCoverage.get();
+        return fullCoverage;
     }
 
     public ReadOnlyObjectProperty<Knowledge> knowledge() {
@@ -131,7 +129,7 @@ public final class WhatIfViewModel {
 
     /** The person says whether full coverage is required. */
     public void chooseFullCoverage(boolean required) {
-        fullCoverage.set(required);
+        fullCoverage = required;
         knowledge.set(Knowledge.CHOSEN);
         compute();
     }
@@ -164,7 +162,7 @@ public final class WhatIfViewModel {
         restMicros = Math.max(0, restMicros - elapsedWallMicros);
         if (!asked) {
             asked = true;
-            askForCoverage();
+            moment.operations().ifPresent(port -> question.await(port.survey(Set.of()), this::learn));
         }
         if (restMicros == 0 && moment.snapshot().get() != seen) {
             compute();
@@ -172,11 +170,11 @@ public final class WhatIfViewModel {
     }
 
     private void forget() {
-        question++;
+        question.cancel();
         asked = false;
         hosts.clear();
         nodes.clear();
-        fullCoverage.set(true);
+        fullCoverage = true;
         timeoutMillis.set((int) moment.deployment()
                 .get()
                 .flatMap(Deployment::lab)
@@ -188,19 +186,7 @@ public final class WhatIfViewModel {
         compute();
     }
 
-    private void askForCoverage() {
-        int number = ++question;
-        moment.deployment()
-                .get()
-                .flatMap(Deployment::operations)
-                .ifPresent(port ->
-                        port.survey(Set.of()).thenAccept(survey -> windowThread.execute(() -> learn(number, survey))));
-    }
-
-    private void learn(int number, ClusterSurvey survey) {
-        if (number != question) {
-            return;
-        }
+    private void learn(ClusterSurvey survey) {
         survey.observation().configuration().values().stream()
                 .map(values -> values.getOrDefault(TIMEOUT, ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
@@ -213,7 +199,7 @@ public final class WhatIfViewModel {
                 .flatMap(values -> Optional.ofNullable(values.get(FULL_COVERAGE)).stream())
                 .findFirst()
                 .ifPresent(value -> {
-                    fullCoverage.set(!value.equalsIgnoreCase("no"));
+                    fullCoverage = !value.equalsIgnoreCase("no");
                     knowledge.set(Knowledge.CONFIGURED);
                     compute();
                 });
@@ -232,9 +218,8 @@ public final class WhatIfViewModel {
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
         dying.addAll(nodes);
-        OutageForecaster prophet = hasSlots.get()
-                ? new ClusterOutlook(seen, fullCoverage.get(), writer)
-                : new ReplicationOutlook(seen, writer.texts());
+        OutageForecaster prophet =
+                hasSlots.get() ? new ClusterOutlook(seen, fullCoverage, texts) : new ReplicationOutlook(seen, texts);
         List<HostChoice> made = new ArrayList<>();
         for (HostStatus host : seen.hosts()) {
             String name = host.host().name();
@@ -270,32 +255,5 @@ public final class WhatIfViewModel {
             }
         }
         return dead;
-    }
-
-    /** What would happen to the slots of a cluster. */
-    static final class ClusterOutlook implements OutageForecaster {
-        private final DeploymentSnapshot seen;
-        private final boolean requiresFullCoverage;
-        private final OutlookWriter writer;
-
-        ClusterOutlook(DeploymentSnapshot seen, boolean requiresFullCoverage, OutlookWriter writer) {
-            this.seen = seen;
-            this.requiresFullCoverage = requiresFullCoverage;
-            this.writer = writer;
-        }
-
-        @Override
-        public Outlook tell(Set<NodeId> dying, Set<String> hosts) {
-            return writer.write(forecast(dying), requiresFullCoverage, NodeNames.of(seen));
-        }
-
-        @Override
-        public Outlook.Damage damage(Set<NodeId> dying, Set<String> hosts) {
-            return OutlookWriter.damage(forecast(dying), requiresFullCoverage);
-        }
-
-        private LossForecast forecast(Set<NodeId> dying) {
-            return LossForecast.of(seen, dying);
-        }
     }
 }

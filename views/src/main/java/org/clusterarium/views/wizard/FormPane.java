@@ -13,18 +13,15 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
-import javafx.scene.control.PasswordField;
 import javafx.scene.control.RadioButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a wizard, one below the other: what each is called, the control, and below it what is wrong with it. What is wrong with boxes and buttons
@@ -32,16 +29,17 @@ import org.jspecify.annotations.Nullable;
  * {@code field.<name>}, {@code prompt.<name>} and {@code note.<name>}; ids are {@code <wizard>-<name>}.
  */
 public final class FormPane extends VBox {
-    private final String wizard;
+    private final WizardRequest request;
     private final Messages texts;
+    private final OptionWords words;
     private final Map<String, Label> problems = new LinkedHashMap<>();
     private final Map<String, Node> controls = new LinkedHashMap<>();
     private int problemsAtEnd;
 
-    /** @param wizard its {@link WizardRequest#name()}, with which the ids begin */
-    public FormPane(String wizard, Messages texts) {
-        this.wizard = wizard;
-        this.texts = texts;
+    public FormPane(WizardRequest request) {
+        this.request = request;
+        texts = request.texts();
+        words = new OptionWords(texts.locale());
         getStyleClass().add("wizard-form");
     }
 
@@ -76,33 +74,23 @@ public final class FormPane extends VBox {
     }
 
     private String id(String name) {
-        return wizard + "-" + name;
+        return request.name() + "-" + name;
     }
 
-    public TextField text(String name, StringProperty value) {
-        TextField field = new TextField();
-        bind(name, field, value);
-        return add(name, field);
+    public void text(String name, StringProperty value) {
+        text(name, new TextField(), value);
     }
 
-    /** A text that is hidden, such as a password. */
-    public PasswordField password(String name, StringProperty value) {
-        PasswordField field = new PasswordField();
-        bind(name, field, value);
-        return add(name, field);
-    }
-
-    /** Binds a text control that the form does not make itself. */
-    public void bind(String name, TextInputControl field, StringProperty value) {
+    /** A text in another control, such as a password. */
+    public <F extends TextInputControl> F text(String name, F field, StringProperty value) {
         field.setPromptText(texts.get("prompt." + name));
         field.textProperty().bindBidirectional(value);
+        return add(name, field);
     }
 
     /** A box to tick, with its meaning below it. */
     public CheckBox check(String name, BooleanProperty value) {
-        CheckBox box = new CheckBox(texts.get("field." + name));
-        box.setWrapText(true);
-        box.setMinHeight(USE_PREF_SIZE);
+        CheckBox box = Parts.wrapped(new CheckBox(texts.get("field." + name)));
         box.selectedProperty().bindBidirectional(value);
         return put(name, box, box, note("note." + name));
     }
@@ -110,12 +98,9 @@ public final class FormPane extends VBox {
     /** One of few values as radio buttons, each with the text {@code <name>.<VALUE>}; ids end in the value's name in small letters. */
     public <E extends Enum<E>> VBox choice(String name, List<E> values, ObjectProperty<E> value) {
         ToggleGroup group = new ToggleGroup();
-        VBox buttons = new VBox();
-        buttons.getStyleClass().add("wizard-choice");
+        VBox buttons = Parts.column("wizard-choice");
         for (E each : values) {
-            RadioButton button = new RadioButton(texts.get(name + "." + each.name()));
-            button.setWrapText(true);
-            button.setMinHeight(USE_PREF_SIZE);
+            RadioButton button = Parts.wrapped(new RadioButton(texts.get(name + "." + each.name())));
             button.setId(id(name) + "-"
                     + each.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'));
             button.setToggleGroup(group);
@@ -127,6 +112,22 @@ public final class FormPane extends VBox {
         return add(name, buttons);
     }
 
+    /** One of the nodes, each with its figures. */
+    public void node(String name, NodeChoice choice) {
+        node(name, choice, this::describe);
+    }
+
+    /** A node with its figures in one line. */
+    public Node label(NodeOption node) {
+        NodeLabel label = new NodeLabel();
+        label.show(node, describe(node));
+        return label;
+    }
+
+    private String describe(NodeOption node) {
+        return words.of(node, request.subject());
+    }
+
     /** One of the nodes; the detail says what matters about each here. */
     public ComboBox<NodeOption> node(String name, NodeChoice choice, Function<NodeOption, String> detail) {
         ComboBox<NodeOption> box = new ComboBox<>();
@@ -134,17 +135,7 @@ public final class FormPane extends VBox {
         box.setCellFactory(list -> new NodeOptionCell(detail));
         box.setButtonCell(new NodeOptionCell(detail));
         // screen readers get the text of the converter, not that of the cell
-        box.setConverter(new StringConverter<>() {
-            @Override
-            public String toString(@Nullable NodeOption node) {
-                return node == null ? "" : node.name() + " " + detail.apply(node);
-            }
-
-            @Override
-            public NodeOption fromString(String text) {
-                return box.getValue();
-            }
-        });
+        box.setConverter(Parts.names(node -> node.name() + " " + detail.apply(node)));
         box.getItems().setAll(choice.options().get());
         box.valueProperty().bindBidirectional(choice.value());
         choice.options().addListener((observable, before, known) -> {
@@ -178,8 +169,7 @@ public final class FormPane extends VBox {
 
     /** Things to tick, one below the other; ids end in the given word. */
     public <T> VBox ticks(String name, Ticks<T> ticks, Function<T, String> ids, Function<T, Node> looks) {
-        VBox rows = new VBox();
-        rows.getStyleClass().add("wizard-choice");
+        VBox rows = Parts.column("wizard-choice");
         ticks.options()
                 .subscribe(things -> rows.getChildren()
                         .setAll(things.stream()
@@ -212,15 +202,11 @@ public final class FormPane extends VBox {
 
     /** Shows what is wrong beside its field, and nothing beside all others. */
     void show(WizardDraft draft) {
-        problems.values().forEach(label -> {
-            label.setText("");
-            Parts.show(label, false);
-        });
+        problems.values().forEach(label -> Parts.showText(label, ""));
         if (draft instanceof WizardDraft.Problem(String field, String text)) {
             Label label = problems.get(field);
             if (label != null) {
-                label.setText(text);
-                Parts.show(label, true);
+                Parts.showText(label, text);
             }
         }
     }
@@ -246,13 +232,12 @@ public final class FormPane extends VBox {
 
     /** A node in a list of choices. */
     private static final class NodeOptionCell extends ListCell<NodeOption> {
-        private final NodeLabel label;
+        private final NodeLabel label = new NodeLabel();
         private final Function<NodeOption, String> detail;
 
         /** @param detail what is said about a node after its name */
         NodeOptionCell(Function<NodeOption, String> detail) {
             this.detail = detail;
-            label = new NodeLabel();
             // as wide as the list and no wider
             setPrefWidth(0);
         }

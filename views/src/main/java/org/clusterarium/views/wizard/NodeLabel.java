@@ -11,12 +11,11 @@ import org.clusterarium.views.control.Parts;
 /** A node in one line: its sign, its name, and what matters about it here. */
 public final class NodeLabel extends HBox {
     private final NodeGlyph glyph = new NodeGlyph();
-    private final Label name = Parts.label("", "strong");
+    private final Label name = Parts.fixedLabel("", "strong");
     private final FittingLabel detail = new FittingLabel("wizard-detail");
 
     public NodeLabel() {
         getStyleClass().add("wizard-node");
-        name.setMinWidth(USE_PREF_SIZE);
         HBox.setHgrow(detail, Priority.ALWAYS);
         getChildren().setAll(glyph, name, detail);
     }

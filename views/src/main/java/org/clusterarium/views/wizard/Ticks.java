@@ -1,9 +1,9 @@
 package org.clusterarium.views.wizard;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -13,14 +13,14 @@ import javafx.beans.property.SimpleBooleanProperty;
 public final class Ticks<T> {
     private final ReadOnlyObjectWrapper<List<T>> options = new ReadOnlyObjectWrapper<>(List.of());
     private final Map<Object, BooleanProperty> ticks = new LinkedHashMap<>();
-    private final java.util.function.Function<T, Object> keys;
+    private final Function<T, Object> keys;
     private final Runnable onChange;
 
     /**
      * @param keys by what a thing is known again
      * @param onChange called after every tick
      */
-    public Ticks(java.util.function.Function<T, Object> keys, Runnable onChange) {
+    public Ticks(Function<T, Object> keys, Runnable onChange) {
         this.keys = keys;
         this.onChange = onChange;
     }
@@ -38,13 +38,7 @@ public final class Ticks<T> {
     }
 
     public List<T> chosen() {
-        List<T> chosen = new ArrayList<>();
-        for (T thing : options.get()) {
-            if (ticked(thing).get()) {
-                chosen.add(thing);
-            }
-        }
-        return chosen;
+        return options.get().stream().filter(thing -> ticked(thing).get()).toList();
     }
 
     public ReadOnlyObjectProperty<List<T>> options() {

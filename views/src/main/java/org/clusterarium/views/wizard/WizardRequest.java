@@ -5,11 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.property.Property;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.words.Messages;
 
 /**
@@ -19,20 +23,30 @@ import org.clusterarium.views.words.Messages;
  */
 public abstract class WizardRequest {
     private final ReadOnlyIntegerWrapper revision = new ReadOnlyIntegerWrapper();
+    private final String name;
+    private final int pages;
     private final Messages texts;
     private Optional<WizardSubject> subject = Optional.empty();
+    private Consumer<Map<String, String>> recall = memory -> {};
+    private Consumer<Map<String, String>> save = memory -> {};
 
-    /** @param texts of the wizard's package; {@code title} and {@code intro} are shown by the frame */
-    protected WizardRequest(Messages texts) {
+    /**
+     * @param name stable, in small letters with hyphens, e.g. {@code remove-node}: the ids of all its controls begin with it
+     * @param pages of its form, 1 or 2
+     * @param texts of the wizard's package; {@code title} and {@code intro} are shown by the frame
+     */
+    protected WizardRequest(String name, int pages, Messages texts) {
+        this.name = name;
+        this.pages = pages;
         this.texts = texts;
     }
 
-    /** Stable, in small letters with hyphens, e.g. {@code remove-node}: the ids of all its controls begin with it. */
-    public abstract String name();
+    public final String name() {
+        return name;
+    }
 
-    /** How many pages its form has, at least 1. */
-    public int pages() {
-        return 1;
+    public final int pages() {
+        return pages;
     }
 
     /** What must be measured for the choices as they are. */
@@ -41,7 +55,7 @@ public abstract class WizardRequest {
     }
 
     /** The cluster was looked at, for the first time or again: choices that are still possible stay. */
-    protected abstract void fill(WizardSubject looked);
+    protected void fill(WizardSubject looked) {}
 
     /**
      * Reads the choices, on the window's thread; what it hands back plans from them, on any thread, and may fail with an
@@ -52,21 +66,60 @@ public abstract class WizardRequest {
     /** The field beside which the planner's objections are shown. */
     protected abstract String blamed();
 
-    /** What must be found out before the page is left; fails with words for the person. */
-    protected CompletionStage<Void> leave(int page) {
+    /**
+     * What must be found out before the first of two pages is left; fails with words for the person.
+     *
+     * @throws IllegalArgumentException with such words if what is typed cannot be read
+     */
+    protected CompletionStage<Void> leave() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Takes choices of last time over, where they make sense again. */
-    protected void recall(Map<String, String> memory) {}
+    /**
+     * Lets the wizard begin with this choice as it was when its last plan was staged.
+     *
+     * @param parser reads the text of that value
+     */
+    protected final <T> void remember(Property<T> choice, Function<String, T> parser) {
+        recall = memory -> Optional.ofNullable(memory.get(name)).map(parser).ifPresent(choice::setValue);
+        save = memory -> memory.put(name, choice.getValue().toString());
+    }
 
-    /** Notes choices that make sense next time. */
-    protected void remember(Map<String, String> memory) {}
+    final void recallFrom(Map<String, String> memory) {
+        recall.accept(memory);
+    }
+
+    final void saveTo(Map<String, String> memory) {
+        save.accept(memory);
+    }
+
+    /** The draft of a plan that is made on another thread. */
+    protected static Supplier<WizardDraft> planned(Supplier<Plan> planner) {
+        return () -> new WizardDraft.Made(planner.get());
+    }
+
+    /** The draft while a choice is missing, with the text {@code missing}. */
+    protected final Supplier<WizardDraft> missing() {
+        return () -> new WizardDraft.Missing(texts.get("missing"));
+    }
+
+    /** The draft while a field is wrong. */
+    protected final Supplier<WizardDraft> problem(String field, String key, Object... arguments) {
+        return () -> new WizardDraft.Problem(field, texts.get(key, arguments));
+    }
 
     /** Every change of one of these leads to a new plan. */
     protected final void watch(ObservableValue<?>... choices) {
+        watch(() -> {}, choices);
+    }
+
+    /** The same for choices on which others depend: the action runs before the new plan is made. */
+    protected final void watch(Runnable action, ObservableValue<?>... choices) {
         for (ObservableValue<?> choice : choices) {
-            choice.addListener((observable, before, after) -> changed());
+            choice.addListener((observable, before, after) -> {
+                action.run();
+                changed();
+            });
         }
     }
 

@@ -45,7 +45,7 @@ public final class WizardView extends StackPane {
     private final Messages texts;
     private final Label title = Parts.label("", "dialog-title");
     private final Label intro = Parts.paragraph("", "wizard-intro");
-    private final Label pageCount = Parts.label("", "muted");
+    private final Label pageCount = Parts.fixedLabel("", "muted");
     private final StackPane formPlace = new StackPane();
     private final PlanPreviewView preview;
     private final Label hint = Parts.paragraph("", "wizard-hint");
@@ -68,39 +68,32 @@ public final class WizardView extends StackPane {
         this.viewModel = viewModel;
         this.forms = forms;
         texts = Messages.of(WizardView.class, "Wizard", language);
-        setId("wizard");
-        getStyleClass().add("dialog-veil");
-        Dialogs.dress(this);
+        Dialogs.dress(this, "wizard");
         Parts.style(this, WizardView.class, "Wizard.css");
         Dialogs.announce(this, title);
         title.setId("wizard-title");
-        pageCount.setMinWidth(USE_PREF_SIZE);
         preview = new PlanPreviewView(language);
         hint.setId("wizard-hint");
-        previewBox = new VBox(hint, preview);
-        previewBox.getStyleClass().add("wizard-preview");
+        previewBox = Parts.column("wizard-preview", hint, preview);
         loading = loading();
         failed = failed();
         back = button("back", ButtonBar.ButtonData.BACK_PREVIOUS, viewModel::back);
         next = button("next", ButtonBar.ButtonData.NEXT_FORWARD, viewModel::next);
         next.getStyleClass().add("accent");
         fill();
-        addEventFilter(KeyEvent.KEY_PRESSED, this::onEscape);
+        Dialogs.onEscape(this, viewModel::cancel);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onEnter);
         patience.setOnFinished(event -> Parts.show(loading, true));
         subscribe();
     }
 
     private void fill() {
-        HBox head = new HBox(title, pageCount);
-        head.getStyleClass().add("wizard-head");
+        HBox head = Parts.row("wizard-head", title, pageCount);
         VBox.setVgrow(content, Priority.ALWAYS);
         StackPane middle = new StackPane(content, loading, failed);
         VBox.setVgrow(middle, Priority.ALWAYS);
         Button cancel = button("cancel", ButtonBar.ButtonData.CANCEL_CLOSE, viewModel::cancel);
-        ProgressIndicator busy = new ProgressIndicator();
-        busy.getStyleClass().add("dialog-progress");
-        busy.setAccessibleText(texts.get("loading"));
+        ProgressIndicator busy = Dialogs.progress(texts.get("loading"));
         busy.visibleProperty().bind(viewModel.busy());
         ButtonBar.setButtonData(busy, ButtonBar.ButtonData.LEFT);
         ButtonBar bar = new ButtonBar();
@@ -128,9 +121,6 @@ public final class WizardView extends StackPane {
     }
 
     private VBox loading() {
-        ProgressIndicator turning = new ProgressIndicator();
-        turning.getStyleClass().add("dialog-progress");
-        turning.setAccessibleText(texts.get("loading"));
         Label words = new Label();
         subscriptions.add(viewModel
                 .counts()
@@ -139,9 +129,8 @@ public final class WizardView extends StackPane {
                                 ? texts.get("loading")
                                 : texts.get(
                                         "loading.counts", counts.nodesDone(), counts.nodes(), counts.questions()))));
-        VBox box = new VBox(turning, words);
+        VBox box = Parts.column("wizard-state", Dialogs.progress(texts.get("loading")), words);
         box.setId("wizard-loading");
-        box.getStyleClass().add("wizard-state");
         return box;
     }
 
@@ -149,17 +138,12 @@ public final class WizardView extends StackPane {
         Label words = Parts.label(texts.get("failed"), "strong");
         failure.setWrapText(true);
         failure.setId("wizard-failure");
-        Button again = new Button(texts.get("button.again"));
-        again.setId("wizard-again");
-        again.setOnAction(event -> viewModel.look());
-        VBox box = new VBox(words, failure, again);
-        box.getStyleClass().add("wizard-state");
-        return box;
+        Button again = Parts.shrinkingButton("wizard-again", texts.get("button.again"), viewModel::look);
+        return Parts.column("wizard-state", words, failure, again);
     }
 
     private Button button(String name, ButtonBar.ButtonData place, Runnable action) {
-        Button button = Parts.button("wizard-" + name, texts.get("button." + name), action);
-        button.getStyleClass().add("wizard-button");
+        Button button = Parts.button("wizard-" + name, texts.get("button." + name), action, "wizard-button");
         ButtonBar.setButtonData(button, place);
         ButtonBar.setButtonUniformSize(button, false);
         return button;
@@ -276,8 +260,7 @@ public final class WizardView extends StackPane {
         }
         narrow = wanted;
         if (narrow) {
-            VBox both = new VBox(formPlace, previewBox);
-            both.getStyleClass().add("wizard-stacked");
+            VBox both = Parts.column("wizard-stacked", formPlace, previewBox);
             content.setLeft(null);
             content.setCenter(scrolling(both));
         } else {
@@ -296,13 +279,6 @@ public final class WizardView extends StackPane {
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         return scroll;
-    }
-
-    private void onEscape(KeyEvent event) {
-        if (event.getCode() == KeyCode.ESCAPE) {
-            viewModel.cancel();
-            event.consume();
-        }
     }
 
     /** Lines are typed into areas with Enter; on a button it presses that one. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.AwaitedLook;
 import org.clusterarium.views.plan.PlanStory;
@@ -52,7 +53,6 @@ public final class WizardViewModel {
     public record Told(WizardDraft draft, Optional<PlanStory> story) {}
 
     private final MomentViewModel moment;
-    private final Executor windowThread;
     private final Executor planning;
     private final BiConsumer<Plan, ClusterSurvey> staging;
     private final Locale language;
@@ -68,11 +68,9 @@ public final class WizardViewModel {
     private final Subscription deployments;
     private Set<Measure> taken = Set.of();
     private Subscription changes = Subscription.EMPTY;
-    private final ReadOnlyObjectWrapper<SurveyProgress.Counts> counts =
-            new ReadOnlyObjectWrapper<>(SurveyProgress.Counts.NONE);
-    private Optional<AwaitedLook> awaited = Optional.empty();
-    private int looks;
-    private int drafts;
+    private final AwaitedLook awaited;
+    private final LatestRequest looks;
+    private final LatestRequest drafts;
     private boolean drafted = true;
     private boolean finishWanted;
 
@@ -88,7 +86,9 @@ public final class WizardViewModel {
             BiConsumer<Plan, ClusterSurvey> staging,
             Locale language) {
         this.moment = moment;
-        this.windowThread = windowThread;
+        looks = new LatestRequest(windowThread);
+        drafts = new LatestRequest(windowThread);
+        awaited = new AwaitedLook(windowThread);
         this.planning = planning;
         this.staging = staging;
         this.language = language;
@@ -105,10 +105,10 @@ public final class WizardViewModel {
     /** Opens a wizard for the deployment in the window; does nothing where there is no work to do. */
     public void open(WizardRequest wanted) {
         cancel();
-        if (operations().isEmpty()) {
+        if (moment.operations().isEmpty()) {
             return;
         }
-        wanted.recall(memory);
+        wanted.recallFrom(memory);
         taken = Set.of();
         page.set(0);
         told.set(missing());
@@ -119,37 +119,29 @@ public final class WizardViewModel {
 
     /** How far the look at the cluster is. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
-        return counts.getReadOnlyProperty();
+        return awaited.counts();
     }
 
     /** Looks at the cluster, the first time or again. */
     public void look() {
         WizardRequest current = request.get().orElse(null);
-        Optional<Deployment> deployment = moment.deployment().get();
-        Operations operations = operations().orElse(null);
-        if (current == null || operations == null || deployment.isEmpty()) {
+        Operations operations = moment.operations().orElse(null);
+        if (current == null || operations == null) {
             return;
         }
-        int number = ++looks;
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
         look.set(SurveyState.LOADING);
-        awaited.ifPresent(AwaitedLook::cancel);
-        AwaitedLook following = new AwaitedLook(windowThread, counts::set);
-        awaited = Optional.of(following);
-        operations
-                .survey(wanted, following)
-                .whenComplete((survey, trouble) -> windowThread.execute(() -> {
-                    if (number == looks) {
-                        if (trouble == null) {
-                            taken = wanted;
-                            show(current, survey, operations);
-                        } else {
-                            failure.set(reason(trouble));
-                            look.set(SurveyState.FAILED);
-                        }
-                    }
-                }));
+        looks.await(
+                operations.survey(wanted, awaited.begin()),
+                survey -> {
+                    taken = wanted;
+                    show(current, survey, operations);
+                },
+                trouble -> {
+                    failure.set(reason(trouble));
+                    look.set(SurveyState.FAILED);
+                });
     }
 
     private void show(WizardRequest current, ClusterSurvey survey, Operations operations) {
@@ -169,19 +161,16 @@ public final class WizardViewModel {
             return;
         }
         WizardSubject subject = current.subject().get();
-        int number = ++drafts;
         drafted = false;
         finishWanted = false;
         Supplier<WizardDraft> drafting = current.drafting(subject);
         String blamed = current.blamed();
         MoveRates rates = moment.moveRates();
         PlanStoryBuilder teller = new PlanStoryBuilder(subject.names(), subject.shards(), language);
-        CompletableFuture.supplyAsync(() -> tell(drafting, blamed, subject, rates, teller), planning)
-                .whenComplete((result, trouble) -> windowThread.execute(() -> {
-                    if (number == drafts) {
-                        show(trouble == null ? result : problem(blamed, trouble));
-                    }
-                }));
+        drafts.await(
+                CompletableFuture.supplyAsync(() -> tell(drafting, blamed, subject, rates, teller), planning),
+                this::show,
+                trouble -> show(problem(blamed, trouble)));
     }
 
     private void show(Told result) {
@@ -224,9 +213,9 @@ public final class WizardViewModel {
 
     /** Closes the wizard; nothing of it stays. */
     public void cancel() {
-        looks++;
-        awaited.ifPresent(AwaitedLook::cancel);
-        drafts++;
+        looks.cancel();
+        awaited.cancel();
+        drafts.cancel();
         drafted = true;
         finishWanted = false;
         changes.unsubscribe();
@@ -237,7 +226,7 @@ public final class WizardViewModel {
 
     public void back() {
         busy.set(false);
-        looks++;
+        looks.cancel();
         page.set(Math.max(0, page.get() - 1));
     }
 
@@ -251,19 +240,25 @@ public final class WizardViewModel {
             finish(current);
             return;
         }
-        int number = ++looks;
         busy.set(true);
-        current.leave(page.get())
-                .whenComplete((found, trouble) -> windowThread.execute(() -> {
-                    if (number == looks) {
-                        busy.set(false);
-                        if (trouble == null) {
-                            page.set(page.get() + 1);
-                        } else {
-                            told.set(problem(current.blamed(), trouble));
-                        }
-                    }
-                }));
+        looks.await(
+                leave(current),
+                found -> {
+                    busy.set(false);
+                    page.set(page.get() + 1);
+                },
+                trouble -> {
+                    busy.set(false);
+                    told.set(problem(current.blamed(), trouble));
+                });
+    }
+
+    private static CompletionStage<Void> leave(WizardRequest current) {
+        try {
+            return current.leave();
+        } catch (IllegalArgumentException unreadable) {
+            return CompletableFuture.failedFuture(unreadable);
+        }
     }
 
     /** What was chosen a moment ago may still be being planned: then it is staged as soon as it is. */
@@ -271,14 +266,10 @@ public final class WizardViewModel {
         finishWanted = !drafted;
         Optional<WizardSubject> subject = current.subject();
         if (drafted && subject.isPresent() && told.get().draft() instanceof WizardDraft.Made(Plan plan)) {
-            current.remember(memory);
+            current.saveTo(memory);
             cancel();
             staging.accept(plan, subject.get().survey());
         }
-    }
-
-    private Optional<Operations> operations() {
-        return moment.deployment().get().flatMap(Deployment::operations);
     }
 
     private String reason(Throwable trouble) {

@@ -9,7 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.theme.Theme;
-import org.clusterarium.views.wizard.maintenance.MaintenanceForm;
+import org.clusterarium.views.wizard.catalog.WizardForms;
 import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class FormPaneTest {
     @Test
     void whatIsWrongWithABoxMovesNoOtherBox() {
         FormPane form =
-                FxStage.onFx(() -> MaintenanceForm.of(new MaintenanceViewModel(Optional.empty(), Locale.ENGLISH)));
+                FxStage.onFx(() -> WizardForms.of(new MaintenanceViewModel(Optional.empty(), Locale.ENGLISH), 0));
         FxStage.show(new StackPane(form), Theme.DARK, 400, 600);
         FxStage.onFx(() -> {
             List<Double> before = heights(form);

@@ -2,9 +2,7 @@ package org.clusterarium.views.wizard.addnode;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
@@ -35,8 +33,6 @@ public final class AddNodeViewModel extends WizardRequest {
         REPLICA_OF_CHOSEN
     }
 
-    private static final String REMEMBERED = "add-node.role";
-
     private final StringProperty address = new SimpleStringProperty("");
     private final ObjectProperty<Role> role = new SimpleObjectProperty<>(Role.REPLICA_OF_POOREST);
     private final BooleanProperty rebalance = new SimpleBooleanProperty(true);
@@ -45,23 +41,11 @@ public final class AddNodeViewModel extends WizardRequest {
     private Optional<EmptyNode> candidate = Optional.empty();
 
     public AddNodeViewModel(Locale language) {
-        super(Messages.of(AddNodeViewModel.class, "AddNode", language));
+        super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
         addresses = new AddressWords(language);
-        address.addListener((observable, before, after) -> {
-            candidate = Optional.empty();
-            changed();
-        });
+        watch(() -> candidate = Optional.empty(), address);
         watch(role, rebalance, master.value());
-    }
-
-    @Override
-    public String name() {
-        return "add-node";
-    }
-
-    @Override
-    public int pages() {
-        return 2;
+        remember(role, Role::valueOf);
     }
 
     @Override
@@ -73,13 +57,8 @@ public final class AddNodeViewModel extends WizardRequest {
     }
 
     @Override
-    protected CompletionStage<Void> leave(int page) {
-        NodeAddress typed;
-        try {
-            typed = addresses.one(address.get());
-        } catch (IllegalArgumentException unreadable) {
-            return CompletableFuture.failedFuture(unreadable);
-        }
+    protected CompletionStage<Void> leave() {
+        NodeAddress typed = addresses.one(address.get());
         String text = address.get();
         return subject().orElseThrow().operations().candidate(typed).thenAccept(found -> {
             if (text.equals(address.get())) {
@@ -92,37 +71,26 @@ public final class AddNodeViewModel extends WizardRequest {
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         if (candidate.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         EmptyNode newcomer = candidate.get();
         Role wanted = role.get();
         Optional<NodeId> followed = master.chosen().map(node -> node.id());
         if (wanted == Role.REPLICA_OF_CHOSEN && followed.isEmpty()) {
-            return () -> new WizardDraft.Problem("master", texts().get("noMaster"));
+            return problem("master", "noMaster");
         }
         Optional<RebalanceRequest> shares =
                 rebalance.get() ? Optional.of(RebalanceRequest.bySlots()) : Optional.empty();
-        return () -> new WizardDraft.Made(
-                switch (wanted) {
-                    case MASTER -> AddNodePlanner.asMaster(looked.picture(), newcomer, shares);
-                    case REPLICA_OF_POOREST -> AddNodePlanner.asReplica(looked.picture(), newcomer, Optional.empty());
-                    case REPLICA_OF_CHOSEN -> AddNodePlanner.asReplica(looked.picture(), newcomer, followed);
-                });
+        return planned(() -> switch (wanted) {
+            case MASTER -> AddNodePlanner.asMaster(looked.picture(), newcomer, shares);
+            case REPLICA_OF_POOREST -> AddNodePlanner.asReplica(looked.picture(), newcomer, Optional.empty());
+            case REPLICA_OF_CHOSEN -> AddNodePlanner.asReplica(looked.picture(), newcomer, followed);
+        });
     }
 
     @Override
     protected String blamed() {
         return candidate.isEmpty() ? "address" : "role";
-    }
-
-    @Override
-    protected void recall(Map<String, String> memory) {
-        role.set(Role.valueOf(memory.getOrDefault(REMEMBERED, role.get().name())));
-    }
-
-    @Override
-    protected void remember(Map<String, String> memory) {
-        memory.put(REMEMBERED, role.get().name());
     }
 
     /** What it can be: another master only where there are several. */

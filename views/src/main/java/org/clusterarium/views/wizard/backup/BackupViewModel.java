@@ -15,24 +15,14 @@ public final class BackupViewModel extends WizardRequest {
     private final BooleanProperty fromReplicas = new SimpleBooleanProperty(true);
 
     public BackupViewModel(Locale language) {
-        super(Messages.of(BackupViewModel.class, "Backup", language));
+        super("backup", 1, Messages.of(BackupViewModel.class, "Backup", language));
         watch(fromReplicas);
-    }
-
-    @Override
-    public String name() {
-        return "backup";
-    }
-
-    @Override
-    protected void fill(WizardSubject looked) {
-        // nothing to choose from: every shard is saved
     }
 
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         boolean replicas = fromReplicas.get();
-        return () -> new WizardDraft.Made(BackupPlanner.plan(looked.picture(), replicas));
+        return planned(() -> BackupPlanner.plan(looked.picture(), replicas));
     }
 
     @Override

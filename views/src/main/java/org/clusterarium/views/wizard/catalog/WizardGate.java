@@ -13,6 +13,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.operation.Obstacle;
 import org.clusterarium.views.words.Messages;
 
 /** Says of every wizard whether it can be opened now, and why not. */
@@ -63,24 +64,11 @@ public final class WizardGate {
 
     /** What prevents all of them, in every situation. Observing is enough to plan. */
     public Optional<String> closed() {
-        Optional<Deployment> deployment = moment.deployment().get();
-        if (deployment.isEmpty()) {
-            return Optional.of(texts.get("obstacle.noDeployment"));
-        }
-        Optional<Operations> operations = deployment.get().operations();
-        if (operations.isEmpty()) {
-            return Optional.of(texts.get("obstacle.noOperations"));
-        }
-        if (!moment.live().get()) {
-            return Optional.of(texts.get("obstacle.notLive"));
-        }
-        return Optional.empty();
+        return Obstacle.toPlan(moment).map(why -> texts.get("obstacle." + why));
     }
 
     private Optional<String> running() {
-        return moment.deployment()
-                .get()
-                .flatMap(Deployment::operations)
+        return moment.operations()
                 .flatMap(Operations::current)
                 .filter(WizardGate::isUnderWay)
                 .map(any -> texts.get("obstacle.running"));

@@ -30,6 +30,7 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.words.Messages;
 
 /** The connection dialog: what is typed, what a trial said, and whether it is open. Belongs to the window's thread. */
@@ -70,13 +71,14 @@ public final class ConnectViewModel {
     private Consumer<String> onCreate = name -> {};
     private AddressMap known = AddressMap.EMPTY;
     private String edited = "";
-    private int trial;
+    private final LatestRequest trial;
     private Runnable onPasswordNeeded = () -> {};
 
     /** @param windowThread runs a task later on the window's thread */
     public ConnectViewModel(Connections connections, Executor windowThread, Locale language) {
         this.connections = connections;
         this.windowThread = windowThread;
+        trial = new LatestRequest(windowThread);
         texts = Messages.of(ConnectViewModel.class, "Connect", language);
         words = new ReportWords(texts);
     }
@@ -139,7 +141,7 @@ public final class ConnectViewModel {
     }
 
     public void cancel() {
-        trial++;
+        trial.cancel();
         busy.set(false);
         open.set(false);
         password.set("");
@@ -184,19 +186,14 @@ public final class ConnectViewModel {
             lines.set(List.of(new Line(false, String.valueOf(e.getMessage()))));
             return;
         }
-        int number = ++trial;
         busy.set(true);
         lines.set(List.of());
         uncreated.set(false);
-        connections
-                .test(settings, secrets())
-                .thenAccept(report -> windowThread.execute(() -> {
-                    if (number == trial) {
-                        busy.set(false);
-                        show(report);
-                        then.accept(report);
-                    }
-                }));
+        trial.await(connections.test(settings, secrets()), report -> {
+            busy.set(false);
+            show(report);
+            then.accept(report);
+        });
     }
 
     private void show(ConnectReport report) {
@@ -322,7 +319,7 @@ public final class ConnectViewModel {
     }
 
     private void fill(ConnectionSettings settings) {
-        trial++;
+        trial.cancel();
         edited = "";
         group.set(settings.listing().group());
         history.set(settings.listing().history().text());

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.TroubleWords;
@@ -49,9 +50,7 @@ public final class ConnectionStateViewModel {
         troubles = new TroubleWords(texts.locale());
         clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(zone);
         state = new ReadOnlyObjectWrapper<>(current());
-        updates = Subscription.combine(
-                moment.snapshot().subscribe(snapshot -> update()),
-                moment.deployment().subscribe(deployment -> update()));
+        updates = Changes.follow(this::update, moment.snapshot(), moment.deployment());
     }
 
     /** Changes only when something to say does. */

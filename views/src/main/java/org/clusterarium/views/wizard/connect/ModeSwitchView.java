@@ -4,8 +4,6 @@ import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -17,18 +15,14 @@ import org.clusterarium.views.words.Messages;
 
 /** Asks for the name of a production deployment before it may be changed. Esc leaves it as it is. */
 public final class ModeSwitchView extends StackPane {
-    private final ModeSwitchViewModel viewModel;
     private final Messages texts;
     private final Label question = new Label();
     private final TextField name = new TextField();
     private final Subscription subscription;
 
     public ModeSwitchView(ModeSwitchViewModel viewModel, Messages texts) {
-        this.viewModel = viewModel;
         this.texts = texts;
-        setId("mode-switch");
-        getStyleClass().add("dialog-veil");
-        Dialogs.dress(this);
+        Dialogs.dress(this, "mode-switch");
         Parts.style(this, ConnectView.class, "Connect.css");
         Label title = Parts.label(texts.get("mode.title"), "dialog-title");
         Dialogs.announce(this, title);
@@ -39,20 +33,15 @@ public final class ModeSwitchView extends StackPane {
         Label problem = Parts.label("", "dialog-problem");
         problem.setWrapText(true);
         problem.textProperty().bind(viewModel.problem());
-        Button cancel = new Button(texts.get("button.cancel"));
-        cancel.setId("mode-cancel");
-        cancel.setOnAction(event -> viewModel.cancel());
-        Button confirm = new Button(texts.get("mode.confirm"));
-        confirm.setId("mode-confirm");
-        confirm.getStyleClass().add("danger");
-        confirm.setOnAction(event -> viewModel.confirm());
+        Button cancel = Parts.shrinkingButton("mode-cancel", texts.get("button.cancel"), viewModel::cancel);
+        Button confirm = Parts.shrinkingButton("mode-confirm", texts.get("mode.confirm"), viewModel::confirm, "danger");
         HBox buttons = new HBox(cancel, confirm);
         buttons.getStyleClass().addAll("dialog-buttons", "dialog-buttons-right");
-        VBox box = new VBox(title, question, name, problem, buttons);
-        box.getStyleClass().addAll("dialog-box", "dialog-small");
-        box.setMaxHeight(USE_PREF_SIZE);
+        VBox box = Dialogs.box(title, question, name, problem, buttons);
+        box.getStyleClass().add("dialog-small");
         getChildren().setAll(box);
-        addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+        Dialogs.onEscape(this, viewModel::cancel);
+        Dialogs.onEnter(this, name::equals, viewModel::confirm);
         subscription = viewModel.asking().subscribe(this::show);
     }
 
@@ -71,15 +60,5 @@ public final class ModeSwitchView extends StackPane {
             question.setText(texts.get("mode.question", connection.settings().name()));
             name.requestFocus();
         });
-    }
-
-    private void onKey(KeyEvent event) {
-        if (event.getCode() == KeyCode.ESCAPE) {
-            viewModel.cancel();
-            event.consume();
-        } else if (event.getCode() == KeyCode.ENTER && event.getTarget() == name) {
-            viewModel.confirm();
-            event.consume();
-        }
     }
 }

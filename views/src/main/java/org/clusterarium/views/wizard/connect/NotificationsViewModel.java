@@ -12,24 +12,24 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.health.Notifications;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.words.Messages;
 
 /** The dialog that says where notifications go. Belongs to the window's thread. */
 public final class NotificationsViewModel {
     private final Notifications notifications;
-    private final Executor windowThread;
+    private final LatestRequest trial;
     private final Messages texts;
     private final BooleanProperty desktop = new SimpleBooleanProperty();
     private final StringProperty webhook = new SimpleStringProperty("");
     private final StringProperty command = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
-    private int trial;
 
     /** @param windowThread runs a task later on the window's thread */
     public NotificationsViewModel(Notifications notifications, Executor windowThread, Locale language) {
         this.notifications = notifications;
-        this.windowThread = windowThread;
+        trial = new LatestRequest(windowThread);
         texts = Messages.of(NotificationsViewModel.class, "Notifications", language);
     }
 
@@ -44,7 +44,7 @@ public final class NotificationsViewModel {
     }
 
     void cancel() {
-        trial++;
+        trial.cancel();
         open.set(false);
     }
 
@@ -57,22 +57,16 @@ public final class NotificationsViewModel {
 
     /** Sends a test on the ways that are typed, and says what came of it. */
     void test() {
-        int number = ++trial;
+        trial.cancel();
         typed().ifPresent(channels -> {
             if (channels.equals(new Notifications.Channels(false, "", ""))) {
                 result.set(texts.get("nowhere"));
                 return;
             }
             result.set(texts.get("sending"));
-            notifications
-                    .test(channels)
-                    .thenAcceptAsync(
-                            problems -> {
-                                if (number == trial) {
-                                    result.set(problems.isEmpty() ? texts.get("sent") : String.join("\n", problems));
-                                }
-                            },
-                            windowThread);
+            trial.await(
+                    notifications.test(channels),
+                    problems -> result.set(problems.isEmpty() ? texts.get("sent") : String.join("\n", problems)));
         });
     }
 

@@ -34,42 +34,18 @@ public final class CreateViewModel extends WizardRequest {
 
     /** @param servers that are the first to be thought of */
     public CreateViewModel(List<NodeAddress> servers, Locale language) {
-        super(Messages.of(CreateViewModel.class, "Create", language));
+        super("create", 2, Messages.of(CreateViewModel.class, "Create", language));
         words = new AddressWords(language);
         addresses.set(servers.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining("\n")));
-        addresses.addListener((observable, before, after) -> {
-            nodes = List.of();
-            changed();
-        });
+        watch(() -> nodes = List.of(), addresses);
         watch(replicas);
     }
 
     @Override
-    public String name() {
-        return "create";
-    }
-
-    @Override
-    public int pages() {
-        return 2;
-    }
-
-    @Override
-    protected void fill(WizardSubject looked) {
-        // an empty server does not know its own address: what is typed stays
-    }
-
-    @Override
-    protected CompletionStage<Void> leave(int page) {
-        List<NodeAddress> typed;
-        try {
-            typed = words.all(addresses.get());
-        } catch (IllegalArgumentException unreadable) {
-            return CompletableFuture.failedFuture(unreadable);
-        }
+    protected CompletionStage<Void> leave() {
+        List<NodeAddress> typed = words.all(addresses.get());
         if (typed.size() < ReplicaPlacementPlanner.LEAST_MASTERS) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException(
-                    texts().get("few", ReplicaPlacementPlanner.LEAST_MASTERS, typed.size())));
+            throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.LEAST_MASTERS, typed.size()));
         }
         String text = addresses.get();
         Operations operations = subject().orElseThrow().operations();
@@ -93,11 +69,11 @@ public final class CreateViewModel extends WizardRequest {
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         if (nodes.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         List<EmptyNode> members = nodes;
         int wanted = replicas.get();
-        return () -> new WizardDraft.Made(CreatePlanner.plan(members, wanted, SEED));
+        return planned(() -> CreatePlanner.plan(members, wanted, SEED));
     }
 
     @Override
@@ -116,14 +92,14 @@ public final class CreateViewModel extends WizardRequest {
     }
 
     /** Numbers of replicas for which the servers suffice, ascending. */
-    List<Integer> possibleReplicas() {
+    public List<Integer> possibleReplicas() {
         return IntStream.range(0, Math.max(1, nodes.size() / ReplicaPlacementPlanner.LEAST_MASTERS))
                 .boxed()
                 .toList();
     }
 
     /** How many masters there will be with so many replicas of each. */
-    int masters(int replicasOfEach) {
+    public int masters(int replicasOfEach) {
         return nodes.size() / (replicasOfEach + 1);
     }
 }

@@ -36,19 +36,11 @@ public final class FailoverViewModel extends WizardRequest {
 
     /** @param wanted the master that the person pointed at, or one of its replicas */
     public FailoverViewModel(Optional<NodeId> wanted, Locale language) {
-        super(Messages.of(FailoverViewModel.class, "Failover", language));
+        super("failover", 1, Messages.of(FailoverViewModel.class, "Failover", language));
         master = new NodeChoice(wanted);
         replica = new NodeChoice(wanted);
         watch(replica.value(), takeover);
-        master.value().addListener((observable, before, after) -> {
-            subject().ifPresent(this::offerReplicas);
-            changed();
-        });
-    }
-
-    @Override
-    public String name() {
-        return "failover";
+        watch(() -> subject().ifPresent(this::offerReplicas), master.value());
     }
 
     @Override
@@ -107,10 +99,9 @@ public final class FailoverViewModel extends WizardRequest {
         Optional<NodeId> takes = replica.chosen().map(NodeOption::id);
         boolean unvoted = takeover.get();
         if (leaves.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
-        return () -> new WizardDraft.Made(
-                FailoverPlanner.plan(looked.picture(), new FailoverRequest(leaves.get(), takes, unvoted)));
+        return planned(() -> FailoverPlanner.plan(looked.picture(), new FailoverRequest(leaves.get(), takes, unvoted)));
     }
 
     @Override

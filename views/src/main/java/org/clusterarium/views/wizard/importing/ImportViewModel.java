@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,39 +42,15 @@ public final class ImportViewModel extends WizardRequest {
     public record Database(int number, long keys) {}
 
     public ImportViewModel(Locale language) {
-        super(Messages.of(ImportViewModel.class, "Import", language));
+        super("import", 2, Messages.of(ImportViewModel.class, "Import", language));
         addresses = new AddressWords(language);
-        List.of(source, user, password)
-                .forEach(field -> field.addListener((observable, before, after) -> {
-                    asked = Optional.empty();
-                    changed();
-                }));
+        watch(() -> asked = Optional.empty(), source, user, password);
         watch(copy, replace);
     }
 
     @Override
-    public String name() {
-        return "import";
-    }
-
-    @Override
-    public int pages() {
-        return 2;
-    }
-
-    @Override
-    protected void fill(WizardSubject looked) {
-        // nothing to choose from: the source is no part of the cluster
-    }
-
-    @Override
-    protected CompletionStage<Void> leave(int page) {
-        NodeAddress typed;
-        try {
-            typed = addresses.one(source.get());
-        } catch (IllegalArgumentException unreadable) {
-            return CompletableFuture.failedFuture(unreadable);
-        }
+    protected CompletionStage<Void> leave() {
+        NodeAddress typed = addresses.one(source.get());
         List<String> before = fields();
         return subject()
                 .orElseThrow()
@@ -116,17 +91,17 @@ public final class ImportViewModel extends WizardRequest {
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         if (asked.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         boolean keeps = copy.get();
         boolean overwrites = replace.get();
         NodeAddress server = asked.get();
         Set<Integer> chosen = databases.chosen().stream().map(Database::number).collect(Collectors.toSet());
         if (chosen.isEmpty()) {
-            return () -> new WizardDraft.Problem("databases", texts().get("noDatabase"));
+            return problem("databases", "noDatabase");
         }
         SortedMap<Integer, Integer> ways = ImportPlanner.databases(chosen, databasesOfCluster());
-        return () -> new WizardDraft.Made(ImportPlanner.plan(looked.picture(), server, ways, keeps, overwrites));
+        return planned(() -> ImportPlanner.plan(looked.picture(), server, ways, keeps, overwrites));
     }
 
     @Override

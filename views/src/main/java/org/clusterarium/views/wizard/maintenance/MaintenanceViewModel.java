@@ -44,17 +44,11 @@ public final class MaintenanceViewModel extends WizardRequest {
 
     /** @param wanted the host that the person pointed at */
     public MaintenanceViewModel(Optional<String> wanted, Locale language) {
-        super(Messages.of(MaintenanceViewModel.class, "Maintenance", language));
+        super("maintenance", 1, Messages.of(MaintenanceViewModel.class, "Maintenance", language));
         this.wanted = wanted;
-        watch(failBack);
-        watch(purpose, version);
+        watch(failBack, purpose, version);
         // going back costs another failover of each master, for which only work on hosts has a reason
         purpose.subscribe((before, after) -> failBack.set(after == Purpose.HOST));
-    }
-
-    @Override
-    public String name() {
-        return "maintenance";
     }
 
     @Override
@@ -87,11 +81,10 @@ public final class MaintenanceViewModel extends WizardRequest {
         boolean single = purpose.get() != Purpose.HOST;
         String wantedVersion = purpose.get() == Purpose.VERSION ? version.get().strip() : "";
         return chosen.isEmpty()
-                ? () -> new WizardDraft.Missing(texts().get("missing"))
-                : () -> new WizardDraft.Made(
-                        single
-                                ? MaintenancePlanner.nodeByNode(looked.picture(), chosen, back, wantedVersion)
-                                : MaintenancePlanner.plan(looked.picture(), chosen, back));
+                ? missing()
+                : planned(() -> single
+                        ? MaintenancePlanner.nodeByNode(looked.picture(), chosen, back, wantedVersion)
+                        : MaintenancePlanner.plan(looked.picture(), chosen, back));
     }
 
     @Override

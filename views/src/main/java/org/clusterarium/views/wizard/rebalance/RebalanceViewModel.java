@@ -37,9 +37,6 @@ public final class RebalanceViewModel extends WizardRequest {
      */
     public record Share(NodeOption node, StringProperty weight) {}
 
-    private static final String REMEMBERED = "rebalance.measure";
-
-    private final Optional<Measure> wanted;
     private final ObjectProperty<Measure> measure;
     private final StringProperty threshold = new SimpleStringProperty("2");
     private final BooleanProperty useEmpty = new SimpleBooleanProperty(true);
@@ -52,15 +49,10 @@ public final class RebalanceViewModel extends WizardRequest {
 
     /** @param wanted the measure to begin with instead of that of last time */
     public RebalanceViewModel(Optional<Measure> wanted, Locale language) {
-        super(Messages.of(RebalanceViewModel.class, "Rebalance", language));
-        this.wanted = wanted;
+        super("rebalance", 1, Messages.of(RebalanceViewModel.class, "Rebalance", language));
         measure = new SimpleObjectProperty<>(wanted.orElse(Measure.SLOTS));
         watch(measure, threshold, useEmpty);
-    }
-
-    @Override
-    public String name() {
-        return "rebalance";
+        remember(measure, last -> wanted.orElse(Measure.valueOf(last)));
     }
 
     @Override
@@ -85,7 +77,7 @@ public final class RebalanceViewModel extends WizardRequest {
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         OptionalDouble percent = number(threshold.get());
         if (percent.isEmpty()) {
-            return () -> new WizardDraft.Problem("threshold", texts().get("problem.threshold"));
+            return problem("threshold", "problem.threshold");
         }
         Map<NodeId, Double> wanted = new TreeMap<>();
         List<String> unreadable = new ArrayList<>();
@@ -96,8 +88,7 @@ public final class RebalanceViewModel extends WizardRequest {
                             () -> unreadable.add(share.node().name()));
         }
         if (!unreadable.isEmpty()) {
-            return () ->
-                    new WizardDraft.Problem("weights", texts().get("problem.weight", String.join(", ", unreadable)));
+            return problem("weights", "problem.weight", String.join(", ", unreadable));
         }
         Measure by = measure.get();
         boolean empty = useEmpty.get();
@@ -127,19 +118,6 @@ public final class RebalanceViewModel extends WizardRequest {
     @Override
     protected String blamed() {
         return "weights";
-    }
-
-    @Override
-    protected void recall(Map<String, String> memory) {
-        if (wanted.isEmpty()) {
-            measure.set(Measure.valueOf(
-                    memory.getOrDefault(REMEMBERED, measure.get().name())));
-        }
-    }
-
-    @Override
-    protected void remember(Map<String, String> memory) {
-        memory.put(REMEMBERED, measure.get().name());
     }
 
     public ObjectProperty<Measure> measure() {

@@ -1,7 +1,6 @@
 package org.clusterarium.views.wizard.removenode;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -25,7 +24,6 @@ import org.clusterarium.views.words.Messages;
 
 /** Which node leaves, by what its slots are shared among the others, and what becomes of it. */
 public final class RemoveNodeViewModel extends WizardRequest {
-    private static final String REMEMBERED = "remove-node.measure";
 
     private final NodeChoice node;
     private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.SLOTS);
@@ -35,14 +33,10 @@ public final class RemoveNodeViewModel extends WizardRequest {
 
     /** @param wanted the node that the person pointed at */
     public RemoveNodeViewModel(Optional<NodeId> wanted, Locale language) {
-        super(Messages.of(RemoveNodeViewModel.class, "RemoveNode", language));
+        super("remove-node", 1, Messages.of(RemoveNodeViewModel.class, "RemoveNode", language));
         node = new NodeChoice(wanted);
         watch(node.value(), measure, hardReset, shutdown);
-    }
-
-    @Override
-    public String name() {
-        return "remove-node";
+        remember(measure, Measure::valueOf);
     }
 
     @Override
@@ -61,25 +55,15 @@ public final class RemoveNodeViewModel extends WizardRequest {
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         NodeOption chosen = node.value().get();
         if (chosen == null) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         RemoveNodeRequest request = new RemoveNodeRequest(chosen.id(), measure.get(), hardReset.get(), shutdown.get());
-        return () -> new WizardDraft.Made(RemoveNodePlanner.plan(looked.picture(), request));
+        return planned(() -> RemoveNodePlanner.plan(looked.picture(), request));
     }
 
     @Override
     protected String blamed() {
         return "node";
-    }
-
-    @Override
-    protected void recall(Map<String, String> memory) {
-        measure.set(Measure.valueOf(memory.getOrDefault(REMEMBERED, Measure.SLOTS.name())));
-    }
-
-    @Override
-    protected void remember(Map<String, String> memory) {
-        memory.put(REMEMBERED, measure.get().name());
     }
 
     public NodeChoice node() {

@@ -28,18 +28,10 @@ public final class ReplicateViewModel extends WizardRequest {
 
     /** @param wanted the node that the person pointed at */
     public ReplicateViewModel(Optional<NodeId> wanted, Locale language) {
-        super(Messages.of(ReplicateViewModel.class, "Replicate", language));
+        super("replicate", 1, Messages.of(ReplicateViewModel.class, "Replicate", language));
         node = new NodeChoice(wanted);
         watch(master.value(), home);
-        node.value().addListener((observable, before, after) -> {
-            subject().ifPresent(this::offerMasters);
-            changed();
-        });
-    }
-
-    @Override
-    public String name() {
-        return "replicate";
+        watch(() -> subject().ifPresent(this::offerMasters), node.value());
     }
 
     @Override
@@ -62,9 +54,9 @@ public final class ReplicateViewModel extends WizardRequest {
         Optional<NodeId> to =
                 home.get() == Home.POOREST ? Optional.empty() : master.chosen().map(NodeOption::id);
         if (moves.isEmpty() || home.get() == Home.CHOSEN && to.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
-        return () -> new WizardDraft.Made(ReplicatePlanner.plan(looked.picture(), moves.get(), to));
+        return planned(() -> ReplicatePlanner.plan(looked.picture(), moves.get(), to));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.clusterarium.views.wizard.reshard;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
@@ -29,8 +28,6 @@ public final class ReshardViewModel extends WizardRequest {
         CHOSEN
     }
 
-    private static final String REMEMBERED = "reshard.number";
-
     private final NodeChoice target;
     private final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NUMBER);
     private final StringProperty number = new SimpleStringProperty("1000");
@@ -40,18 +37,11 @@ public final class ReshardViewModel extends WizardRequest {
 
     /** @param wanted the master that the person pointed at as the target */
     public ReshardViewModel(Optional<NodeId> wanted, Locale language) {
-        super(Messages.of(ReshardViewModel.class, "Reshard", language));
+        super("reshard", 1, Messages.of(ReshardViewModel.class, "Reshard", language));
         target = new NodeChoice(wanted);
         watch(way, number, slots);
-        target.value().addListener((observable, before, after) -> {
-            subject().ifPresent(this::offerSources);
-            changed();
-        });
-    }
-
-    @Override
-    public String name() {
-        return "reshard";
+        remember(number, String::valueOf);
+        watch(() -> subject().ifPresent(this::offerSources), target.value());
     }
 
     @Override
@@ -71,7 +61,7 @@ public final class ReshardViewModel extends WizardRequest {
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         Optional<NodeId> gets = target.chosen().map(NodeOption::id);
         if (gets.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         return way.get() == Way.NUMBER ? byNumber(looked, gets.get()) : chosen(looked, gets.get());
     }
@@ -80,10 +70,10 @@ public final class ReshardViewModel extends WizardRequest {
         blamed = "number";
         String typed = number.get().strip();
         if (!typed.matches("[0-9]{1,6}")) {
-            return () -> new WizardDraft.Problem("number", texts().get("problem.number"));
+            return problem("number", "problem.number");
         }
         List<NodeId> from = sources.chosen().stream().map(NodeOption::id).toList();
-        return () -> new WizardDraft.Made(
+        return planned(() ->
                 ReshardPlanner.plan(looked.picture(), new ReshardRequest.Number(gets, Integer.parseInt(typed), from)));
     }
 
@@ -93,29 +83,17 @@ public final class ReshardViewModel extends WizardRequest {
         try {
             typed = SlotSet.parse(slots.get());
         } catch (IllegalArgumentException unreadable) {
-            return () -> new WizardDraft.Problem(
-                    "slots", texts().get("problem.slots", String.valueOf(unreadable.getMessage())));
+            return problem("slots", "problem.slots", String.valueOf(unreadable.getMessage()));
         }
         if (typed.isEmpty()) {
             return () -> new WizardDraft.Missing(texts().get("missing.slots"));
         }
-        return () ->
-                new WizardDraft.Made(ReshardPlanner.plan(looked.picture(), new ReshardRequest.Chosen(gets, typed)));
+        return planned(() -> ReshardPlanner.plan(looked.picture(), new ReshardRequest.Chosen(gets, typed)));
     }
 
     @Override
     protected String blamed() {
         return blamed;
-    }
-
-    @Override
-    protected void recall(Map<String, String> memory) {
-        number.set(memory.getOrDefault(REMEMBERED, number.get()));
-    }
-
-    @Override
-    protected void remember(Map<String, String> memory) {
-        memory.put(REMEMBERED, number.get());
     }
 
     /** The master that gets the slots. */

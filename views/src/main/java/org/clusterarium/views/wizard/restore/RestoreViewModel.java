@@ -23,32 +23,14 @@ public final class RestoreViewModel extends WizardRequest {
     private Optional<BackupContent> content = Optional.empty();
 
     public RestoreViewModel(Locale language) {
-        super(Messages.of(RestoreViewModel.class, "Restore", language));
-        folder.addListener((observable, before, after) -> {
-            content = Optional.empty();
-            changed();
-        });
+        super("restore", 2, Messages.of(RestoreViewModel.class, "Restore", language));
+        watch(() -> content = Optional.empty(), folder);
         watch(withoutModules);
-    }
-
-    @Override
-    public String name() {
-        return "restore";
-    }
-
-    @Override
-    public int pages() {
-        return 2;
-    }
-
-    @Override
-    protected void fill(WizardSubject looked) {
-        // nothing to choose from: every master gets the keys of its slots
     }
 
     /** The files are read before the next page, which takes a while. */
     @Override
-    protected CompletionStage<Void> leave(int page) {
+    protected CompletionStage<Void> leave() {
         String chosen = folder.get();
         return subject().orElseThrow().operations().backup(chosen.strip()).thenAccept(found -> {
             if (chosen.equals(folder.get())) {
@@ -61,12 +43,12 @@ public final class RestoreViewModel extends WizardRequest {
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
         if (content.isEmpty()) {
-            return () -> new WizardDraft.Missing(texts().get("missing"));
+            return missing();
         }
         BackupContent found = content.get();
         boolean leavesOut = withoutModules.get();
         int databases = ImportPlanner.databases(looked.survey().observation());
-        return () -> new WizardDraft.Made(RestorePlanner.plan(looked.picture(), found, databases, leavesOut));
+        return planned(() -> RestorePlanner.plan(looked.picture(), found, databases, leavesOut));
     }
 
     @Override

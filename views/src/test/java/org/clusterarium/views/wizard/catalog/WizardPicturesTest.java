@@ -95,8 +95,7 @@ class WizardPicturesTest {
         SERVERS.forEach(bench.operations()::offering);
         WizardRequest request = WizardCatalog.request(
                 look.kind(), Optional.of(SampleDeployment.HOST02_6381), Optional.of("host02"), language);
-        StackPane root =
-                FxStage.onFx(() -> new StackPane(new WizardView(bench.frame(), WizardCatalog::form, language)));
+        StackPane root = FxStage.onFx(() -> new StackPane(new WizardView(bench.frame(), WizardForms::of, language)));
         root.setStyle("-fx-font-size: " + 13 * look.percent() / 100 + "px");
         Stage stage = FxStage.show(root, look.theme(), look.width(), look.height());
         FxStage.onFx(() -> {

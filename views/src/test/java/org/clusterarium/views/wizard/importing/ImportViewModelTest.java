@@ -25,7 +25,7 @@ class ImportViewModelTest {
         bench.operations().setDatabases(Map.of(0, 12L, 3, 4L));
         request.user().set("reader");
         request.password().set("secret");
-        request.leave(0);
+        request.leave();
         assertThat(bench.operations().asked()).contains("databases 10.0.0.9:6379 reader:secret");
         assertThat(request.databases().options().get())
                 .containsExactly(new ImportViewModel.Database(0, 12), new ImportViewModel.Database(3, 4));

@@ -21,15 +21,15 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** Puts a node into plain words. */
-final class NodeFields {
+/** Puts a node or a hash slot into plain words. */
+final class FieldWriter {
     /** Peers without a link that are named; the matrix of beliefs shows all. */
     private static final int MOST_NAMED = 8;
 
     private final Messages messages;
     private final Quantities quantities;
 
-    NodeFields(Messages messages) {
+    FieldWriter(Messages messages) {
         this.messages = messages;
         quantities = new Quantities(messages.locale());
     }
@@ -49,6 +49,25 @@ final class NodeFields {
             }
         });
         return new Section(names.of(node.id()), List.copyOf(fields));
+    }
+
+    Section describe(int slot, DeploymentSnapshot snapshot) {
+        NodeNames names = NodeNames.of(snapshot);
+        List<Field> fields = new ArrayList<>();
+        List<ClusterNode> owners = snapshot.topology().nodes().stream()
+                .filter(node -> node.slots().contains(slot))
+                .toList();
+        String owner = owners.isEmpty()
+                ? messages.get("slot.noOwner")
+                : owners.stream().map(node -> names.of(node.id())).collect(Collectors.joining(", "));
+        fields.add(field("slotOwner", owner));
+        boolean covered = snapshot.health().coveredSlots().contains(slot);
+        fields.add(field("slotAnswers", messages.get(covered ? "slot.answers" : "slot.silent")));
+        owners.stream()
+                .flatMap(node -> node.openSlots().stream())
+                .filter(open -> open.slot() == slot)
+                .forEach(open -> fields.add(field(open, names)));
+        return new Section(messages.get("slot.title", Integer.toString(slot)), List.copyOf(fields));
     }
 
     private void addIdentity(List<Field> fields, ClusterNode node) {
@@ -115,12 +134,12 @@ final class NodeFields {
                     "slots",
                     messages.get("slots.value", quantities.count(node.slots().size()), ranges)));
         }
-        for (OpenSlot open : node.openSlots()) {
-            String direction = open.direction().name().toLowerCase(Locale.ROOT);
-            fields.add(field(
-                    "openSlot",
-                    messages.get("openSlot." + direction, Integer.toString(open.slot()), names.of(open.peer()))));
-        }
+        node.openSlots().forEach(open -> fields.add(field(open, names)));
+    }
+
+    private Field field(OpenSlot open, NodeNames names) {
+        String key = "openSlot." + open.direction().name().toLowerCase(Locale.ROOT);
+        return field("openSlot", messages.get(key, Integer.toString(open.slot()), names.of(open.peer())));
     }
 
     private void addProcess(List<Field> fields, NodeStatus status, long nowMicros) {

@@ -2,8 +2,10 @@ package org.clusterarium.views.whatif;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.LossForecast;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.whatif.Outlook.Damage;
@@ -12,23 +14,28 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** Puts a forecast into words. */
-final class OutlookWriter {
+/** What would happen to the slots of a cluster. */
+final class ClusterOutlook implements OutageForecaster {
     private static final int SHARDS_TOLD = 12;
 
+    private final DeploymentSnapshot seen;
+    private final boolean requiresFullCoverage;
     private final Messages texts;
     private final Quantities quantities;
 
-    OutlookWriter(Messages texts) {
+    ClusterOutlook(DeploymentSnapshot seen, boolean requiresFullCoverage, Messages texts) {
+        this.seen = seen;
+        this.requiresFullCoverage = requiresFullCoverage;
         this.texts = texts;
         quantities = new Quantities(texts.locale());
     }
 
-    Messages texts() {
-        return texts;
+    @Override
+    public Damage damage(Set<NodeId> dying, Set<String> hosts) {
+        return damage(LossForecast.of(seen, dying));
     }
 
-    static Damage damage(LossForecast forecast, boolean requiresFullCoverage) {
+    private Damage damage(LossForecast forecast) {
         if (forecast.stops(requiresFullCoverage)) {
             return Damage.STOP;
         }
@@ -38,8 +45,11 @@ final class OutlookWriter {
         return forecast.interrupted().isEmpty() ? Damage.NONE : Damage.PAUSE;
     }
 
-    Outlook write(LossForecast forecast, boolean requiresFullCoverage, NodeNames names) {
-        Damage damage = damage(forecast, requiresFullCoverage);
+    @Override
+    public Outlook tell(Set<NodeId> dying, Set<String> hosts) {
+        LossForecast forecast = LossForecast.of(seen, dying);
+        NodeNames names = NodeNames.of(seen);
+        Damage damage = damage(forecast);
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(
                 forecast.hasMajority() ? Damage.NONE : Damage.STOP,
@@ -52,7 +62,7 @@ final class OutlookWriter {
         if (forecast.shards().size() > SHARDS_TOLD) {
             lines.add(new Line(damage, texts.get("shard.more", forecast.shards().size() - SHARDS_TOLD)));
         }
-        addCoverage(lines, forecast, requiresFullCoverage);
+        addCoverage(lines, forecast);
         if (!forecast.unprotected().isEmpty()) {
             lines.add(new Line(Damage.PAUSE, texts.get("unprotected", names(forecast.unprotected(), names))));
         }
@@ -91,7 +101,7 @@ final class OutlookWriter {
         return new Line(Damage.PAUSE, text + behind);
     }
 
-    private void addCoverage(List<Line> lines, LossForecast forecast, boolean requiresFullCoverage) {
+    private void addCoverage(List<Line> lines, LossForecast forecast) {
         if (!forecast.hasMajority()) {
             lines.add(new Line(Damage.STOP, texts.get("coverage.noMajority")));
         } else if (!forecast.gone().isEmpty()) {

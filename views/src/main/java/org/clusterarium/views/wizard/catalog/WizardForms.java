@@ -1,0 +1,214 @@
+package org.clusterarium.views.wizard.catalog;
+
+import java.util.List;
+import javafx.beans.binding.BooleanExpression;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.PasswordField;
+import javafx.scene.control.RadioButton;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.views.control.FormArea;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.wizard.FormPane;
+import org.clusterarium.views.wizard.OptionWords;
+import org.clusterarium.views.wizard.WizardRequest;
+import org.clusterarium.views.wizard.addnode.AddNodeViewModel;
+import org.clusterarium.views.wizard.backup.BackupViewModel;
+import org.clusterarium.views.wizard.create.CreateViewModel;
+import org.clusterarium.views.wizard.failover.FailoverViewModel;
+import org.clusterarium.views.wizard.importing.ImportViewModel;
+import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
+import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
+import org.clusterarium.views.wizard.removenode.RemoveNodeViewModel;
+import org.clusterarium.views.wizard.replicate.ReplicateViewModel;
+import org.clusterarium.views.wizard.reshard.ReshardViewModel;
+import org.clusterarium.views.wizard.restore.RestoreViewModel;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
+
+/** The pages of all wizards. Each method puts the fields of one wizard into an empty form. */
+public final class WizardForms {
+    private static final int ADDRESS_LINES = 8;
+
+    private final FormPane form;
+    private final Messages texts;
+    private final boolean isFirstPage;
+
+    private WizardForms(WizardRequest request, int page) {
+        form = new FormPane(request);
+        texts = request.texts();
+        isFirstPage = page == 0;
+    }
+
+    /**
+     * The form of a page, counted from 0.
+     *
+     * @throws IllegalArgumentException for a request that {@link WizardCatalog} does not make
+     */
+    public static FormPane of(WizardRequest request, int page) {
+        WizardForms forms = new WizardForms(request, page);
+        switch (request) {
+            case CreateViewModel create -> forms.create(create);
+            case AddNodeViewModel add -> forms.addNode(add);
+            case RemoveNodeViewModel remove -> forms.removeNode(remove);
+            case ReshardViewModel reshard -> forms.reshard(reshard);
+            case RebalanceViewModel rebalance -> forms.rebalance(rebalance);
+            case FailoverViewModel failover -> forms.failover(failover);
+            case MaintenanceViewModel maintenance -> forms.maintenance(maintenance);
+            case ReplicateViewModel replicate -> forms.replicate(replicate);
+            case ImportViewModel keys -> forms.importKeys(keys);
+            case BackupViewModel backup -> forms.form.check("fromReplicas", backup.fromReplicas());
+            case RestoreViewModel restore -> forms.restore(restore);
+            default -> throw new IllegalArgumentException("No form for " + request.name());
+        }
+        return forms.form;
+    }
+
+    private void create(CreateViewModel request) {
+        if (isFirstPage) {
+            form.text("addresses", new FormArea(), request.addresses()).setPrefRowCount(ADDRESS_LINES);
+            form.sentence("explain.addresses");
+            return;
+        }
+        VBox buttons = Parts.column("wizard-choice");
+        ToggleGroup group = new ToggleGroup();
+        for (int each : request.possibleReplicas()) {
+            RadioButton button = new RadioButton(texts.get("replicas", each, request.masters(each)));
+            button.setId("create-replicas-" + each);
+            button.setToggleGroup(group);
+            button.setSelected(request.replicas().get() == each);
+            button.setOnAction(event -> request.replicas().set(each));
+            buttons.getChildren().add(button);
+        }
+        form.add("replicas", buttons);
+        form.sentence("explain.replicas");
+    }
+
+    private void addNode(AddNodeViewModel request) {
+        if (isFirstPage) {
+            form.text("address", request.address());
+            form.sentence("explain.address");
+            return;
+        }
+        form.choice("role", request.roles(), request.role());
+        form.check("rebalance", request.rebalance());
+        form.whenever("rebalance", request.role().map(AddNodeViewModel.Role.MASTER::equals));
+        form.node("master", request.master());
+        form.whenever("master", request.role().map(AddNodeViewModel.Role.REPLICA_OF_CHOSEN::equals));
+    }
+
+    private void removeNode(RemoveNodeViewModel request) {
+        form.node("node", request.node());
+        form.choice("measure", List.of(Measure.SLOTS, Measure.KEYS, Measure.BYTES), request.measure());
+        form.whenever(
+                "measure", request.node().value().map(node -> node.slots() > 0).orElse(false));
+        form.check("hardReset", request.hardReset());
+        form.whenever("hardReset", request.resettable());
+        form.check("shutdown", request.shutdown());
+    }
+
+    private void reshard(ReshardViewModel request) {
+        form.node("target", request.target());
+        form.choice("way", List.of(ReshardViewModel.Way.values()), request.way());
+        form.text("number", request.number());
+        form.ticks("sources", request.sources(), node -> id(node.address()), form::label);
+        form.text("slots", request.slots());
+        form.whenever("number", request.way().map(ReshardViewModel.Way.NUMBER::equals));
+        form.whenever("sources", request.way().map(ReshardViewModel.Way.NUMBER::equals));
+        form.whenever("slots", request.way().map(ReshardViewModel.Way.CHOSEN::equals));
+    }
+
+    private void rebalance(RebalanceViewModel request) {
+        form.choice("measure", List.of(Measure.values()), request.measure());
+        GridPane weights = new GridPane();
+        weights.getStyleClass().add("wizard-weights");
+        request.shares().subscribe(shares -> {
+            weights.getChildren().clear();
+            shares.forEach(share -> addWeight(weights, share));
+        });
+        form.add("weights", weights);
+        form.text("threshold", request.threshold());
+        form.check("useEmpty", request.useEmpty());
+    }
+
+    private void addWeight(GridPane weights, RebalanceViewModel.Share share) {
+        Node label = form.label(share.node());
+        GridPane.setHgrow(label, Priority.ALWAYS);
+        TextField weight = new TextField();
+        weight.setId("rebalance-weight-" + id(share.node().address()));
+        weight.setPrefColumnCount(4);
+        Spoken.name(weight, texts.get("field.weights") + " " + share.node().name());
+        weight.textProperty().bindBidirectional(share.weight());
+        weights.addRow(weights.getRowCount(), label, weight);
+    }
+
+    private void failover(FailoverViewModel request) {
+        OptionWords words = new OptionWords(texts.locale());
+        form.node("master", request.master());
+        form.node("replica", request.replica(), node -> words.lag(node) + " · " + node.host() + " · " + node.address());
+        BooleanExpression dead = request.masterDown();
+        form.sentence("explain.orderly", dead.map(isDead -> !isDead));
+        form.sentence("explain.force", dead.and(request.voted()));
+        form.sentence("explain.alone", dead.and(request.voted().not()));
+        form.check("takeover", request.takeover());
+        form.whenever("takeover", dead.and(request.voted()));
+    }
+
+    private void maintenance(MaintenanceViewModel request) {
+        form.choice("purpose", List.of(MaintenanceViewModel.Purpose.values()), request.purpose());
+        form.text("version", request.version());
+        form.whenever("version", request.purpose().map(MaintenanceViewModel.Purpose.VERSION::equals));
+        form.ticks(
+                "hosts",
+                request.hosts(),
+                host -> id(host.name()),
+                host -> new Label(texts.get("host", host.name(), host.masters(), host.replicas())));
+        form.check("failBack", request.failBack());
+        form.sentence("explain");
+    }
+
+    private void replicate(ReplicateViewModel request) {
+        form.node("node", request.node());
+        form.choice("home", List.of(ReplicateViewModel.Home.CHOSEN, ReplicateViewModel.Home.POOREST), request.home());
+        form.node("master", request.master());
+        form.whenever("master", request.home().map(ReplicateViewModel.Home.CHOSEN::equals));
+    }
+
+    private void importKeys(ImportViewModel request) {
+        if (isFirstPage) {
+            form.text("source", request.source());
+            form.text("user", request.user());
+            form.text("password", new PasswordField(), request.password());
+            form.sentence("explain.source");
+            return;
+        }
+        form.ticks("databases", request.databases(), database -> Integer.toString(database.number()), this::label);
+        form.sentence("explain.databases");
+        form.check("copy", request.copy());
+        form.check("replace", request.replace());
+    }
+
+    private Label label(ImportViewModel.Database database) {
+        String keys = new Quantities(texts.locale()).count(database.keys());
+        return new Label(texts.get("database", Integer.toString(database.number()), database.keys(), keys));
+    }
+
+    private void restore(RestoreViewModel request) {
+        if (isFirstPage) {
+            form.text("folder", request.folder());
+            form.sentence("explain.folder");
+        } else {
+            form.check("withoutModules", request.withoutModules());
+        }
+    }
+
+    private static String id(String text) {
+        return text.replaceAll("[^0-9a-zA-Z]", "-");
+    }
+}
