@@ -33,6 +33,7 @@ public final class NotificationsView extends StackPane {
                 form.button("cancel", viewModel::cancel),
                 form.button("save", viewModel::save, "accent"));
         getChildren().setAll(Dialogs.box(title, Parts.paragraph(viewModel.text("hint")), form, result, buttons));
+        Dialogs.announce(this, title);
         Dialogs.onEscape(this, viewModel::cancel);
         visibleProperty().bind(viewModel.open());
     }
