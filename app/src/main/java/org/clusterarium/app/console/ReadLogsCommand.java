@@ -48,12 +48,12 @@ final class ReadLogsCommand extends BaseCommand {
     private Optional<String> zoneName = Optional.empty();
 
     /** What happened, in the order in which it did. */
-    private record Told(long startMicros, List<StorySentence> sentences) {
-        static Told of(LogReport report) {
+    private record Story(long startMicros, List<StorySentence> sentences) {
+        static Story of(LogReport report) {
             Timeline timeline = report.recording().timeline();
             long end = report.recording().toMicros();
             Optional<FailoverStory> story = FailoverStory.latest(timeline, end);
-            return new Told(
+            return new Story(
                     story.map(FailoverStory::startMicros).orElse(0L),
                     new StoryFormatter(Locale.ENGLISH).sentences(story, timeline.snapshotAt(end), timeline));
         }
@@ -78,7 +78,7 @@ final class ReadLogsCommand extends BaseCommand {
         if (out.isPresent()) {
             RecordingStore.save(report.recording(), out.get());
         }
-        Told told = Told.of(report);
+        Story told = Story.of(report);
         LogGapWords gaps = new LogGapWords(Locale.ENGLISH, zone);
         console.tell(
                 () -> new Document(
@@ -95,7 +95,7 @@ final class ReadLogsCommand extends BaseCommand {
         return 0;
     }
 
-    private void print(LogReport report, List<LogFile> files, Told told, ZoneId zone) {
+    private void print(LogReport report, List<LogFile> files, Story told, ZoneId zone) {
 
         long lines = files.stream().mapToLong(LogFile::lines).sum();
         console.println(

@@ -75,7 +75,7 @@ final class RecoveryReport {
     /** It counts as cancelled now; returns 1 if something stays half done, with the way to mend it. */
     int left(List<Reason> left, Path journal) {
         console.tell(
-                () -> new LeftDocument(
+                () -> new AbandonedDocument(
                         left.isEmpty(), journal, left.stream().map(this::told).toList(), OperationPhase.CANCELLED),
                 () -> {
                     warn(left);
@@ -130,5 +130,5 @@ final class RecoveryReport {
 
     record PutAsideDocument(boolean ok, List<Path> putAside) {}
 
-    record LeftDocument(boolean ok, Path journal, List<String> left, OperationPhase phase) {}
+    record AbandonedDocument(boolean ok, Path journal, List<String> left, OperationPhase phase) {}
 }

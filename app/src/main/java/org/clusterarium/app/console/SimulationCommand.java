@@ -153,7 +153,8 @@ abstract class SimulationCommand extends ServerCommand {
             String trace = VirtualRun.trace(scenario, until);
             ProbeReport writes = lab.latest().probe();
             console.tell(
-                    () -> new Document(StoryLine.of(story), writes.acknowledged(), writes.refused(), trace), () -> {
+                    () -> new Document(StoryStepDocument.of(story), writes.acknowledged(), writes.refused(), trace),
+                    () -> {
                         story.forEach(sentence ->
                                 console.printf("%8.3f s  %s%n", sentence.sinceFaultMicros() / 1e6, sentence.text()));
 
@@ -165,5 +166,5 @@ abstract class SimulationCommand extends ServerCommand {
         }
     }
 
-    record Document(List<StoryLine> story, long acknowledged, long refused, String traceHash) {}
+    record Document(List<StoryStepDocument> story, long acknowledged, long refused, String traceHash) {}
 }

@@ -18,7 +18,7 @@ import org.clusterarium.simulator.engine.SimulatedNode;
  */
 @WireName("CurrentEpochNeverDecreases")
 public final class CurrentEpochNeverDecreases implements Invariant {
-    private static final class Told {
+    private static final class Announced {
         private final LinkTable<Long> byLink = new LinkTable<>();
         /** One object for all links that were told the same. */
         private Long latest = 0L;
@@ -35,7 +35,7 @@ public final class CurrentEpochNeverDecreases implements Invariant {
         }
     }
 
-    private final ByNode<Told> told = new ByNode<>();
+    private final ByNode<Announced> told = new ByNode<>();
 
     @Override
     public void input(long nowMicros, SimulatedNode node, Input input) {
@@ -47,7 +47,7 @@ public final class CurrentEpochNeverDecreases implements Invariant {
     @Override
     public void effect(long nowMicros, SimulatedNode node, Effect effect) {
         if (effect instanceof Effect.SendBus send && send.message() instanceof BusMessage.Identified message) {
-            Told last = of(node);
+            Announced last = of(node);
             long epoch = message.header().currentEpoch();
             Long toldThere = last.byLink.get(send.link());
             long floor = toldThere == null ? last.swornBefore : toldThere;
@@ -65,8 +65,8 @@ public final class CurrentEpochNeverDecreases implements Invariant {
         }
     }
 
-    private Told of(SimulatedNode node) {
-        Told last = told.get(node, Told::new);
+    private Announced of(SimulatedNode node) {
+        Announced last = told.get(node, Announced::new);
         if (last.incarnation != node.incarnation()) {
             last.incarnation = node.incarnation();
             last.byLink.clear();

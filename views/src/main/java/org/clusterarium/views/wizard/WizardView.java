@@ -211,7 +211,7 @@ public final class WizardView extends StackPane {
         });
     }
 
-    private void show(WizardViewModel.Told told) {
+    private void show(WizardViewModel.Preview told) {
         form.ifPresent(shown -> shown.show(told.draft()));
         told.story().ifPresent(preview::show);
         Parts.show(preview, told.story().isPresent());

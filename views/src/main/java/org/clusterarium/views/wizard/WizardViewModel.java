@@ -50,7 +50,7 @@ public final class WizardViewModel {
     }
 
     /** A draft, and its plan as it is told. */
-    public record Told(WizardDraft draft, Optional<PlanStory> story) {}
+    public record Preview(WizardDraft draft, Optional<PlanStory> story) {}
 
     private final MomentViewModel moment;
     private final Executor planning;
@@ -62,7 +62,7 @@ public final class WizardViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<SurveyState> look = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
     private final ReadOnlyObjectWrapper<String> failure = new ReadOnlyObjectWrapper<>("");
-    private final ReadOnlyObjectWrapper<Told> told;
+    private final ReadOnlyObjectWrapper<Preview> told;
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
     private final Subscription deployments;
@@ -173,7 +173,7 @@ public final class WizardViewModel {
                 trouble -> show(problem(blamed, trouble)));
     }
 
-    private void show(Told result) {
+    private void show(Preview result) {
         drafted = true;
         told.set(result);
         if (finishWanted) {
@@ -181,11 +181,11 @@ public final class WizardViewModel {
         }
     }
 
-    private Told problem(String field, Throwable trouble) {
-        return new Told(new WizardDraft.Problem(field, reason(trouble)), Optional.empty());
+    private Preview problem(String field, Throwable trouble) {
+        return new Preview(new WizardDraft.Problem(field, reason(trouble)), Optional.empty());
     }
 
-    private Told tell(
+    private Preview tell(
             Supplier<WizardDraft> drafting,
             String blamed,
             WizardSubject subject,
@@ -195,20 +195,20 @@ public final class WizardViewModel {
             WizardDraft draft = drafting.get();
             if (draft instanceof WizardDraft.Made(Plan plan)) {
                 if (plan.isEmpty()) {
-                    return new Told(new WizardDraft.Nothing(texts.get("nothing")), Optional.empty());
+                    return new Preview(new WizardDraft.Nothing(texts.get("nothing")), Optional.empty());
                 }
                 PlanPreview preview = PlanPreview.of(plan, subject.picture(), rates);
-                return new Told(draft, Optional.of(teller.tell(plan, preview)));
+                return new Preview(draft, Optional.of(teller.tell(plan, preview)));
             }
-            return new Told(draft, Optional.empty());
+            return new Preview(draft, Optional.empty());
         } catch (RefusedException impossible) {
             String words = new PlanWords(language, subject::nameOf).reason(impossible.reason());
-            return new Told(new WizardDraft.Problem(blamed, words), Optional.empty());
+            return new Preview(new WizardDraft.Problem(blamed, words), Optional.empty());
         }
     }
 
-    private Told missing() {
-        return new Told(new WizardDraft.Missing(texts.get("hint")), Optional.empty());
+    private Preview missing() {
+        return new Preview(new WizardDraft.Missing(texts.get("hint")), Optional.empty());
     }
 
     /** Closes the wizard; nothing of it stays. */
@@ -298,7 +298,7 @@ public final class WizardViewModel {
     }
 
     /** What came of the choices. */
-    public ReadOnlyObjectProperty<Told> told() {
+    public ReadOnlyObjectProperty<Preview> told() {
         return told.getReadOnlyProperty();
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerRole;
+import org.clusterarium.model.check.Light.Question;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -46,7 +47,7 @@ final class PromoteStep extends NodeStep {
     }
 
     /** What a server says, if it does. */
-    private record Told(NodeAddress server, NodeReply reply, Optional<NodeInfo> info) {
+    private record ServerState(NodeAddress server, NodeReply reply, Optional<NodeInfo> info) {
         boolean isMaster() {
             return info.filter(NodeInfo::master).isPresent();
         }
@@ -84,20 +85,20 @@ final class PromoteStep extends NodeStep {
         askRoles(members, this::look);
     }
 
-    private void askRoles(List<NodeAddress> servers, Consumer<List<Told>> then) {
+    private void askRoles(List<NodeAddress> servers, Consumer<List<ServerState>> then) {
         askEach(servers, INFO, replies -> {
-            List<Told> told = new ArrayList<>();
+            List<ServerState> told = new ArrayList<>();
             for (int i = 0; i < replies.size(); i++) {
-                told.add(new Told(
+                told.add(new ServerState(
                         servers.get(i), replies.get(i), replies.get(i).text().map(NodeInfo::parse)));
             }
             then.accept(told);
         });
     }
 
-    private void look(List<Told> told) {
-        Told old = told.get(0);
-        Told heir = told.get(1);
+    private void look(List<ServerState> told) {
+        ServerState old = told.get(0);
+        ServerState heir = told.get(1);
         if (heir.info().isEmpty()) {
             fail(why(PlanObstacle.GIVES_NO_ANSWER, step.replica(), said(heir.reply())));
         } else if (heir.isMaster()) {
@@ -121,7 +122,7 @@ final class PromoteStep extends NodeStep {
     }
 
     /** Refuses if the old master answers as master: there would be two. */
-    private void promote(Told old) {
+    private void promote(ServerState old) {
         if (old.isMaster()) {
             fail(why(PlanObstacle.LIVES_AGAIN, step.master()));
             return;
@@ -130,7 +131,7 @@ final class PromoteStep extends NodeStep {
     }
 
     /** FAILOVER takes a replica only by the address that the master lists. */
-    private void findName(Told old, Told heir) {
+    private void findName(ServerState old, ServerState heir) {
         List<NodeAddress> strange = old.replicas().stream()
                 .filter(one -> one.port() == replica.port())
                 .filter(one ->
@@ -191,9 +192,9 @@ final class PromoteStep extends NodeStep {
     }
 
     /** Those that still follow the old master are told of the new one, by the name that all use, and all write down what they are now. */
-    private void gather(List<Told> told) {
+    private void gather(List<ServerState> told) {
         List<Question> orders = new ArrayList<>();
-        for (Told one : told) {
+        for (ServerState one : told) {
             boolean hasToHear = one.info()
                     .filter(info ->
                             ServerRole.follows(info, master) || followsHeir(info) && !ServerRole.follows(info, replica))
