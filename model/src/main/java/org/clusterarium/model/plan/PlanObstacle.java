@@ -134,7 +134,8 @@ public enum PlanObstacle {
     SLOTS_TAKEN("another node owns these slots now: {0}"),
     HALF_MOVED("the move of these slots from {1} to {2} is unfinished: {0}"),
     MAY_BE_HALF_MOVED("node {0} does not answer, and the move of these slots may be unfinished: {1}"),
-    HALF_FORGOTTEN("some nodes may still know node {0}, so it could return to the cluster"),
+    HALF_FORGOTTEN(
+            "only some nodes may have forgotten node {0}. It can return to the cluster. If it does not, send it CLUSTER RESET"),
     FORGOTTEN_ONLY(
             "node {0} was removed from the cluster but not reset. It needs CLUSTER RESET, because it still thinks that it is a member"),
     KEYS_LEFT("{1} may still have keys of these slots: {0}"),

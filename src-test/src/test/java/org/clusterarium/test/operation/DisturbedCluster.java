@@ -151,7 +151,9 @@ final class DisturbedCluster implements AutoCloseable {
                 LockSupport.parkNanos((long) (random.nextDouble() * spanNanos));
                 run.kill();
             }
-            isLeft |= way.equals("--leave");
+            // FORGET cannot be taken back. A roll-back in the middle of it leaves the node as it is, and says so
+            boolean isHalfForgotten = way.equals("--roll-back") && left.output().contains("send it CLUSTER RESET");
+            isLeft |= way.equals("--leave") || isHalfForgotten;
             story.add("resume " + way, run.end());
         }
         throw new AssertionError("no way out of the journal");

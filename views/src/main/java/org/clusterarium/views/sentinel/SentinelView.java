@@ -73,9 +73,9 @@ public final class SentinelView extends VBox {
                 button("failOver", "mdi2s-swap-horizontal", () -> viewModel.failOver(master.name())),
                 button("forget", "mdi2b-broom", () -> viewModel.forgetDead(master.name())));
         actions.getStyleClass().add("sentinel-actions");
-        VBox card = Parts.column("sentinel-card", head, matrix(master.rows()));
+        // the buttons come before the table: below it, a long verdict pushes them out of sight
+        VBox card = Parts.column("sentinel-card", head, actions, matrix(master.rows()));
         master.replicas().forEach(replica -> card.getChildren().add(Parts.paragraph(replica, "small")));
-        card.getChildren().add(actions);
         card.setAccessibleRole(AccessibleRole.TEXT);
         card.setFocusTraversable(true);
         card.setAccessibleText(master.name() + ". " + master.verdict());
