@@ -153,8 +153,7 @@ abstract class SimulationCommand extends ServerCommand {
             String trace = VirtualRun.trace(scenario, until);
             ProbeReport writes = lab.latest().probe();
             console.tell(
-                    () -> new Document(StoryStepDocument.of(story), writes.acknowledged(), writes.refused(), trace),
-                    () -> {
+                    () -> new Document(StoryEntry.of(story), writes.acknowledged(), writes.refused(), trace), () -> {
                         story.forEach(sentence ->
                                 console.printf("%8.3f s  %s%n", sentence.sinceFaultMicros() / 1e6, sentence.text()));
 
@@ -166,5 +165,5 @@ abstract class SimulationCommand extends ServerCommand {
         }
     }
 
-    record Document(List<StoryStepDocument> story, long acknowledged, long refused, String traceHash) {}
+    record Document(List<StoryEntry> story, long acknowledged, long refused, String traceHash) {}
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.console.Console;
 import org.clusterarium.app.console.FreePorts;
-import org.clusterarium.app.console.StoryStepDocument;
+import org.clusterarium.app.console.StoryEntry;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.servers.watch.ClusterSession;
 import org.clusterarium.app.storage.RecordingStore;
@@ -82,7 +82,7 @@ final class DemoJob {
         ProbeReport writes = cluster.latest().probe();
         console.tell(
                 () -> new Document(
-                        StoryStepDocument.of(sentences),
+                        StoryEntry.of(sentences),
                         writes.acknowledged(),
                         writes.refused(),
                         writes.lost(),
@@ -96,7 +96,7 @@ final class DemoJob {
     }
 
     record Document(
-            List<StoryStepDocument> story,
+            List<StoryEntry> story,
             long acknowledged,
             long refused,
             OptionalLong lost,
