@@ -72,11 +72,13 @@ public final class CanvasStack extends Region {
     protected void layoutChildren() {
         double width = Math.clamp(Math.floor(getWidth()), 1, MAX_SIDE);
         double height = Math.clamp(Math.floor(getHeight()), 1, MAX_SIDE);
-        for (Canvas layer : layers) {
-            if (layer.getWidth() != width || layer.getHeight() != height) {
+        if (canvasWidth() != width || canvasHeight() != height) {
+            for (Canvas layer : layers) {
                 layer.setWidth(width);
                 layer.setHeight(height);
             }
+            // a canvas that shrinks and grows between two frames loses pixels, but its painters see the same size
+            palette.invalidate();
         }
     }
 }

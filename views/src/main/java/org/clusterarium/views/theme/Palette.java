@@ -49,10 +49,10 @@ public final class Palette extends Region {
         getStyleClass().add("palette");
         setManaged(false);
         setMouseTransparent(true);
-        em.addListener((observable, before, after) -> revision.set(revision.get() + 1));
+        em.addListener((observable, before, after) -> invalidate());
         for (CssMetaData<Palette, Paint> colour : COLOURS) {
             SimpleStyleableObjectProperty<Paint> paint = new SimpleStyleableObjectProperty<>(colour, Color.TRANSPARENT);
-            paint.addListener((observable, before, after) -> revision.set(revision.get() + 1));
+            paint.addListener((observable, before, after) -> invalidate());
             paints.add(paint);
         }
     }
@@ -82,7 +82,12 @@ public final class Palette extends Region {
         return em.get() / BASE_FONT_SIZE;
     }
 
-    /** Changes whenever a colour or the font size changed: what was drawn before is out of date. */
+    /** Makes all painters of this palette draw again. */
+    public void invalidate() {
+        revision.set(revision.get() + 1);
+    }
+
+    /** Changes whenever a colour, the font size or the size of the canvas changed: what was drawn before is out of date. */
     public ReadOnlyIntegerProperty revision() {
         return revision.getReadOnlyProperty();
     }

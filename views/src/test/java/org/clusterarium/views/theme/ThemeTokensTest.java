@@ -16,6 +16,7 @@ import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import javafx.scene.paint.Color;
 import org.clusterarium.views.FxStage;
+import org.clusterarium.views.control.CanvasStack;
 import org.junit.jupiter.api.Test;
 
 class ThemeTokensTest {
@@ -88,6 +89,21 @@ class ThemeTokensTest {
                 before = now;
             }
         }
+    }
+
+    @Test
+    void aCanvasThatShrinksAndGrowsBetweenTwoFramesIsDrawnAgain() {
+        FxStage.onFx(() -> {
+            CanvasStack canvas = new CanvasStack(1);
+            canvas.resize(200, 200);
+            canvas.layout();
+            int drawn = canvas.palette().revision().get();
+            for (int height : List.of(80, 200)) {
+                canvas.resize(200, height);
+                canvas.layout();
+            }
+            assertThat(canvas.palette().revision().get()).isGreaterThan(drawn);
+        });
     }
 
     @Test
