@@ -8,7 +8,7 @@ import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
-/** What the 500 messages of a frame cost in a long timeline, compared with a short one. The search is binary, so the ratio should be near 1. */
+/** What the 500 messages of a frame cost in a long timeline, compared with a short one. A search through all messages would give a ratio of 100. */
 class TimelineBenchmark {
     private static final int FRAMES = 20_000;
     private static final long FRAME_MICROS = 500_000;
