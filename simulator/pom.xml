@@ -28,6 +28,11 @@
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.clusterarium</groupId>
+      <artifactId>clusterarium-test-servers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
 </project>

@@ -13,7 +13,6 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,7 +73,7 @@ final class CreateCommand extends OperationCommand {
     PreviewedPlan plan(Surveyed cluster) {
         JoinCandidates candidates = cluster.candidates();
         List<EmptyNode> empty = request(nodes).seeds().stream()
-                .map(node -> candidates.ask(node, NodeAddress::host))
+                .map(node -> candidates.ask(node, environment::hostOf))
                 .toList();
         return cluster.with(CreatePlanner.plan(empty, replicas, seed));
     }

@@ -88,6 +88,11 @@ public record Environment(
                 saved.listing());
     }
 
+    /** What dies together with the server at this address. The hosts of a lab may share an IP address. */
+    String hostOf(NodeAddress server) {
+        return border.map(lab -> lab.hostOf(server)).orElse(server.host());
+    }
+
     /** The connections that the window has saved. */
     List<ConnectionSettings> saved() {
         return new SettingsFile(settingsFile())

@@ -7,36 +7,56 @@ import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 
-/** A lab on the ports that were asked for, or, where those are taken, on free ones. */
+/** Starts a lab on the ports that were asked for, or, where those are taken, on free ones. */
 public final class FreePorts {
     private FreePorts() {}
 
+    /** Starts a lab of any kind. */
+    @FunctionalInterface
+    interface Starter<L> {
+        L start(LabOptions options) throws LabStartException;
+    }
+
     /**
-     * Starts a lab.
+     * Starts a lab and watches it.
      *
      * @param elsewhere told the first port when it is not the one asked for
      * @throws LabStartException if it starts nowhere; the reason is that of the ports asked for
      */
     public static LabSession start(String name, LabOptions wanted, IntConsumer elsewhere) throws LabStartException {
+        LabSession session =
+                start(wanted, options -> LabSession.start(name, options, Optional.of(OperationService::onLab)));
+        int port = session.addresses().getFirst().port();
+        if (isElsewhere(wanted, port)) {
+            elsewhere.accept(port);
+        }
+        return session;
+    }
+
+    /** @throws LabStartException if it starts nowhere; the reason is that of the ports asked for */
+    static <L> L start(LabOptions wanted, Starter<L> starter) throws LabStartException {
         try {
-            return LabSession.start(name, wanted, Optional.of(OperationService::onLab));
+            return starter.start(wanted);
         } catch (LabStartException refused) {
             if (Thread.currentThread().isInterrupted()) {
                 throw refused;
             }
-            LabSession session = startAnywhere(name, wanted, refused);
-            elsewhere.accept(session.addresses().get(0).port());
-            return session;
+            try {
+                return starter.start(wanted.onFreePorts());
+            } catch (LabStartException alsoRefused) {
+                refused.addSuppressed(alsoRefused);
+                throw refused;
+            }
         }
     }
 
-    private static LabSession startAnywhere(String name, LabOptions wanted, LabStartException refused)
-            throws LabStartException {
-        try {
-            return LabSession.start(name, wanted.onFreePorts(), Optional.of(OperationService::onLab));
-        } catch (LabStartException alsoRefused) {
-            refused.addSuppressed(alsoRefused);
-            throw refused;
-        }
+    /** Whether a lab whose first node has this port got other ports than it asked for. */
+    static boolean isElsewhere(LabOptions wanted, int firstPort) {
+        return wanted.basePort() != 0 && wanted.basePort() != firstPort;
+    }
+
+    /** What commands print if a lab has other ports than it asked for. */
+    public static String notice(LabOptions wanted, int firstPort) {
+        return "Ports from " + wanted.basePort() + " are in use. The lab uses ports from " + firstPort + ".";
     }
 }

@@ -19,7 +19,8 @@ final class LabArguments {
     @Option(
             names = "--base-port",
             paramLabel = "PORT",
-            description = "First port of each host, or 0 for free ports (default 7000; with --sentinel 6379).")
+            description =
+                    "First port, or 0 for free ports (default 7000; with --sentinel 6379; free ports if those are in use).")
     private @Nullable Integer basePort;
 
     @Option(
@@ -51,6 +52,11 @@ final class LabArguments {
             defaultValue = "1",
             description = "Number of masters, with --sentinel (default ${DEFAULT-VALUE}).")
     private int masters;
+
+    /** Whether the user has chosen the ports. A script relies on them, so the lab must not take others. */
+    boolean hasFixedPorts() {
+        return basePort != null;
+    }
 
     /** @throws IllegalArgumentException if a value is out of its range */
     LabOptions options() {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.lab.LabTunnel;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -27,6 +28,11 @@ public final class LabBorder {
     /** The only way for such commands. */
     public Tunnel tunnel() {
         return new LabTunnel(lab);
+    }
+
+    /** The name of the host on which a server of the lab runs. */
+    String hostOf(NodeAddress server) {
+        return LabNode.hostAt(lab.nodes(), server);
     }
 
     /** @throws IllegalArgumentException if the server is not of the lab */

@@ -73,6 +73,10 @@ final class LabRunCommand extends BaseCommand {
         PrintWriter out = console.out();
         double seconds = nanos / NANOS_PER_SECOND;
         long timeout = options.nodeTimeoutMillis();
+        int port = lab.seeds().getFirst().port();
+        if (FreePorts.isElsewhere(options, port)) {
+            out.println(FreePorts.notice(options, port));
+        }
         if (lab.sentinels().isEmpty()) {
             out.printf(
                     Locale.ROOT,
@@ -111,11 +115,13 @@ final class LabRunCommand extends BaseCommand {
                 "  %s  %-8s  %s  %s%n", node.host().name(), kind, node.address().hostAndPort(), node.id());
     }
 
-    private static EmbeddedLab start(LabOptions options, LabTransport transport) throws LabStartException, IOException {
+    private EmbeddedLab start(LabOptions options, LabTransport transport) throws LabStartException, IOException {
         if (transport instanceof LabTls tls) {
             LabCertificates.provide(tls);
         }
-        return EmbeddedLab.start(options, transport);
+        return shape.hasFixedPorts()
+                ? EmbeddedLab.start(options, transport)
+                : FreePorts.start(options, ports -> EmbeddedLab.start(ports, transport));
     }
 
     private LabTransport transport() {

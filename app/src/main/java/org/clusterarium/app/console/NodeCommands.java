@@ -103,14 +103,14 @@ final class NodeCommands {
                     });
             EmptyNode empty;
             try {
-                empty = cluster.candidates().ask(cluster.topology(), address, NodeAddress::host);
+                empty = cluster.candidates().ask(cluster.topology(), address, environment::hostOf);
             } catch (RefusedException refused) {
                 if (asReplica
                         && cluster.topology().has(Capability.BUS)
                         && HOLDS_DATA.contains(refused.reason().what())) {
                     return AddNodePlanner.asReplicaAgain(
                             cluster.picture(),
-                            cluster.candidates().askReturning(address, NodeAddress::host),
+                            cluster.candidates().askReturning(address, environment::hostOf),
                             master.map(cluster::node),
                             discard);
                 }

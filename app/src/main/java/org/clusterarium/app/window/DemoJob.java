@@ -43,10 +43,7 @@ final class DemoJob {
     /** Returns 0 if the cluster healed and everything was written, 1 otherwise. */
     int run(LabOptions options) {
         say("Starting " + options.nodes() + " nodes on " + options.hosts() + " hosts …");
-        try (LabSession lab = FreePorts.start(
-                NAME,
-                options,
-                port -> say("Ports from " + options.basePort() + " are in use; using ports from " + port + "."))) {
+        try (LabSession lab = FreePorts.start(NAME, options, port -> say(FreePorts.notice(options, port)))) {
             return play(lab, options);
         } catch (LabStartException | WindowException e) {
             return console.failed(String.valueOf(e.getMessage()));

@@ -28,7 +28,10 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Origin;
@@ -43,6 +46,7 @@ import org.clusterarium.simulator.twin.ReplicationTwin;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.twin.Twin;
+import org.clusterarium.simulator.twin.TwinAddresses;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -235,7 +239,7 @@ final class OwnSimulations implements Simulations {
             return happenings;
         }
         InjectedFault blow = blow(question);
-        blow.killed().forEach(name -> happenings.add(new Happening.Injected(fault(question, name))));
+        killed(question).forEach(name -> happenings.add(new Happening.Injected(fault(question, name))));
         if (!blow.cutOff().isEmpty()) {
             happenings.add(new Happening.Injected(new Fault.Partition(blow.cutOff())));
         }
@@ -246,26 +250,39 @@ final class OwnSimulations implements Simulations {
         return question.moment().topology().has(Capability.SLOTS);
     }
 
-    private static boolean isNode(WhatIfQuestion question, String name) {
+    /** @param name of a host, or the address of a node */
+    private static Optional<ClusterNode> node(WhatIfQuestion question, String name) {
         return question.moment().topology().nodes().stream()
-                .anyMatch(node -> node.address().hostAndPort().equals(name));
+                .filter(node -> node.address().hostAndPort().equals(name))
+                .findFirst();
     }
 
     private static Fault fault(WhatIfQuestion question, String name) {
-        return question.moment().topology().nodes().stream()
-                .filter(node -> node.address().hostAndPort().equals(name))
-                .findFirst()
-                .<Fault>map(node -> new Fault.KillNode(node.id()))
+        return node(question, name)
+                .map(node -> isCluster(question) ? node.id() : AddressId.of(copy(question, node)))
+                .<Fault>map(Fault.KillNode::new)
                 .orElseGet(() -> new Fault.KillHost(name));
     }
 
-    private static InjectedFault blow(WhatIfQuestion question) {
-        List<String> cutOff = question.lost().stream()
-                .filter(name -> question.isCut() && !isNode(question, name))
+    private static NodeAddress copy(WhatIfQuestion question, ClusterNode node) {
+        return TwinAddresses.of(question.moment(), node.address());
+    }
+
+    private static List<String> killed(WhatIfQuestion question) {
+        return question.lost().stream()
+                .filter(name -> !question.isCut() || node(question, name).isPresent())
                 .toList();
-        List<String> killed =
-                question.lost().stream().filter(name -> !cutOff.contains(name)).toList();
-        return new InjectedFault(killed, cutOff);
+    }
+
+    private static InjectedFault blow(WhatIfQuestion question) {
+        List<String> killed = killed(question);
+        return new InjectedFault(
+                killed.stream()
+                        .map(name -> node(question, name)
+                                .map(node -> copy(question, node).hostAndPort())
+                                .orElse(name))
+                        .toList(),
+                question.lost().stream().filter(name -> !killed.contains(name)).toList());
     }
 
     /** Asked for anew with each language, long after the question: it keeps nothing of the cluster but names. */

@@ -84,6 +84,7 @@ public final class RealRedis implements AutoCloseable {
 
     /** As {@link #startAt(String, int, String...)}, of any server. */
     public static RealRedis startAt(TestServer server, String host, int port, String... options) {
+        Needed.address(host);
         // by default a master waits five seconds for more replicas before it copies
         List<String> program = List.of(server.server(), "--repl-diskless-sync-delay", "0");
         return startAt(program, host, port, options);

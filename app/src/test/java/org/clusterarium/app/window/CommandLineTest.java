@@ -19,6 +19,7 @@ import java.util.Properties;
 import org.clusterarium.app.console.ClusterariumCommand;
 import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.app.support.TakenPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,13 +175,13 @@ class CommandLineTest {
     }
 
     @Test
-    void aLabOnAPortInUseFailsAndNamesThePort() throws IOException {
+    void aLabOnAPortInUseFailsAndNamesThePort() throws Exception {
         int port = RealRedis.freePort();
-        try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.11"))) {
+        try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName(TakenPorts.hostAddress(0)))) {
             assertThat(execute("lab", "run", "--base-port", "" + taken.getLocalPort()))
                     .isEqualTo(CommandLine.ExitCode.SOFTWARE);
         }
-        assertThat(err.toString()).contains("127.0.0.11:" + port, "in use");
+        assertThat(err.toString()).contains(TakenPorts.hostAddress(0) + ":" + port, "in use");
     }
 
     private int execute(String... arguments) {

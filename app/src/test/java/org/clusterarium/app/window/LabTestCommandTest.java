@@ -79,7 +79,7 @@ class LabTestCommandTest {
 
         assertThat(code).isEqualTo(1);
         assertThat(commands.err())
-                .contains("exit code 3", "never sent a command", "got redis://127.0.0.11:", "REDIS_PORT=");
+                .contains("exit code 3", "never sent a command", "got redis://127.0.0.1", "REDIS_PORT=");
     }
 
     @Test

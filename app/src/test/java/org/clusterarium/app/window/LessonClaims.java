@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.lesson.ExperimentRun.Result;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
@@ -50,13 +51,17 @@ abstract class LessonClaims {
         return noted;
     }
 
-    /** The number of the host of each master that answers after an experiment: host01 has the address ….11. */
+    /** The number of the host of each master that answers after an experiment. Real servers have no host names: host01 has the address ….11. */
     private List<Integer> masters(int experiment) {
         DeploymentSnapshot now = after.get(experiment);
         return now.topology().masters().stream()
                 .filter(master -> now.answers(master.id()))
-                .map(master -> Integer.parseInt(master.address().host().replaceAll(".*\\.1", "")))
+                .map(master -> Integer.parseInt(hostOf(now, master).replaceAll(".*\\.1|host", "")))
                 .toList();
+    }
+
+    private static String hostOf(DeploymentSnapshot now, ClusterNode node) {
+        return now.hostAt(node.address()).orElseThrow().name();
     }
 
     @Test
@@ -173,6 +178,13 @@ abstract class LessonClaims {
         give("one-command");
 
         assertThat(printed.get(0)).contains("cluster_state:fail");
+        DeploymentSnapshot made = after.getLast();
+        assertThat(made.topology().masters())
+                .hasSize(3)
+                .allSatisfy(master -> assertThat(made.topology().nodes())
+                        .filteredOn(node -> node.masterId().equals(Optional.of(master.id())))
+                        .as("replicas are on other hosts")
+                        .noneMatch(replica -> hostOf(made, replica).equals(hostOf(made, master))));
         assertThat(printed.get(2)).isEqualTo("(integer) 12182");
         assertThat(printed.get(3)).startsWith("(error) MOVED 12182 ");
         // the real redis-cli tells of redirections only at its own prompt

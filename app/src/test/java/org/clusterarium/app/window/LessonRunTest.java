@@ -3,9 +3,6 @@ package org.clusterarium.app.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,12 +10,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.TakenPorts;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.shell.WindowSettings;
@@ -31,25 +30,20 @@ import org.junit.jupiter.api.Tag;
 /** Every lesson of the application is given on its lab, and its experiments lead to what it says. */
 @Tag("slow")
 class LessonRunTest extends LessonClaims {
-    private static ServerSocket usualPort;
+    private static TakenPorts usualPorts;
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final WindowViewModel window = new WindowViewModel(WindowSettings.DEFAULT, thread);
 
     /** Lessons run side by side. If they could use the usual port, one would take it while the hosts of another are off. */
     @BeforeAll
-    static void takeTheUsualPort() throws IOException {
-        usualPort = new ServerSocket();
-        try {
-            usualPort.bind(new InetSocketAddress("127.0.0.11", LabOptions.DEFAULT.basePort()));
-        } catch (BindException taken) {
-            // by another program, or this system lacks the address
-        }
+    static void takeTheUsualPort() throws IOException, LabStartException {
+        usualPorts = new TakenPorts(LabOptions.DEFAULT, LabOptions.SENTINELS);
     }
 
     @AfterAll
     static void freeTheUsualPort() throws IOException {
-        usualPort.close();
+        usualPorts.close();
     }
 
     @AfterEach

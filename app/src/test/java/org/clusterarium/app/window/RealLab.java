@@ -34,6 +34,7 @@ import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.SentinelFiles;
 import org.clusterarium.simulator.scenario.ClusterLayout;
+import org.clusterarium.testservers.Needed;
 import org.clusterarium.testservers.TestServer;
 
 /** The lab of a lesson, made of real servers: the same hosts, roles and settings. Commands are typed into the real {@code redis-cli}. For Linux. */
@@ -59,6 +60,7 @@ final class RealLab implements Lab, AutoCloseable {
         this.faults = faults;
         this.folder = folder;
         String net = "127." + (100 + Integer.getInteger("test.fork", 1)) + "." + LABS.incrementAndGet() + ".";
+        Needed.address(net + 1);
         LabAddresses usual = LabAddresses.simulated(options);
         addresses = new LabAddresses(
                 usual.hosts().stream()

@@ -24,6 +24,7 @@ import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.app.support.TakenPorts;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.shell.WindowView;
@@ -88,8 +89,8 @@ class WindowJobTest {
         });
 
         assertThat(exit.get(60, TimeUnit.SECONDS)).as(err.toString()).isZero();
-        assertFree("127.0.0.11", port);
-        assertFree("127.0.0.12", port + 10_000);
+        assertFree(TakenPorts.hostAddress(0), port);
+        assertFree(TakenPorts.hostAddress(1), port + 10_000);
         assertThat(Files.readString(folder.resolve("settings.json"))).contains("\"lastDeployment\"", "\"theme\"");
     }
 

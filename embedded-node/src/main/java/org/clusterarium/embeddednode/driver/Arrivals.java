@@ -2,23 +2,26 @@ package org.clusterarium.embeddednode.driver;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that arrives on a connection, its beginning and its end included, passes when the {@link NodeNetwork} lets it, in order. */
-final class Arrivals extends ChannelInboundHandlerAdapter {
+final class Arrivals extends ChannelDuplexHandler {
     private static final long LOOK_AGAIN_NANOS = 10_000_000;
     /** So much waits here; the rest waits at the sender, as if its window were full. */
     private static final long MOST_BYTES = 1 << 20;
 
     private final NodeNetwork network;
     private final Deque<Arrival> waiting = new ArrayDeque<>();
-    private String from = "";
-    private String to = "";
+    private NodeNetwork.Route route = NodeNetwork.Route.DIRECT;
     private long waitingBytes;
 
     /** An arrival has started a slow script, which may call {@link #passDue} again. */
@@ -30,12 +33,39 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
         this.network = network;
     }
 
+    /** Binds first: the network must know the local port before the server accepts the connection. */
+    @Override
+    public void connect(
+            ChannelHandlerContext context, SocketAddress remote, @Nullable SocketAddress source, ChannelPromise done) {
+        InetSocketAddress server = (InetSocketAddress) remote;
+        if (!Sockets.isLoopback(server)) {
+            context.connect(server, source, done);
+            return;
+        }
+        context.bind(source == null ? Sockets.loopbackFor(server) : source).addListener(bound -> {
+            if (!bound.isSuccess()) {
+                done.tryFailure(bound.cause());
+                return;
+            }
+            InetSocketAddress local = (InetSocketAddress) context.channel().localAddress();
+            route = network.connects(local, server);
+            context.connect(server, done).addListener(connected -> {
+                if (!connected.isSuccess()) {
+                    network.connectFailed(local, server);
+                }
+            });
+        });
+    }
+
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        from = Sockets.ip((InetSocketAddress) context.channel().remoteAddress());
-        to = Sockets.ip((InetSocketAddress) context.channel().localAddress());
-        long delay = network.delayMicros(from, to, 0);
-        if (delay == 0 && !network.isCut(from, to)) {
+        Channel channel = context.channel();
+        if (channel.parent() != null) {
+            route = network.accepts(
+                    (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+        }
+        long delay = route.delayMicros(0);
+        if (delay == 0 && !route.isCut()) {
             context.fireChannelActive();
         } else {
             keep(context, context::fireChannelActive, 0, delay);
@@ -45,8 +75,8 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        long delay = network.delayMicros(from, to, bytes.readableBytes());
-        if (delay == 0 && waiting.isEmpty() && !network.isCut(from, to)) {
+        long delay = route.delayMicros(bytes.readableBytes());
+        if (delay == 0 && waiting.isEmpty() && !route.isCut()) {
             context.fireChannelRead(message);
             return;
         }
@@ -59,7 +89,7 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        if (waiting.isEmpty() && !network.isCut(from, to)) {
+        if (waiting.isEmpty() && !route.isCut()) {
             context.fireChannelInactive();
         } else {
             keep(context, context::fireChannelInactive, 0, 0);
@@ -71,7 +101,7 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
         waiting.add(new Arrival(passing, bytes, System.nanoTime() + delayNanos));
         waitingBytes += bytes;
         if (waiting.size() == 1) {
-            lookAgain(context, network.isCut(from, to) ? LOOK_AGAIN_NANOS : delayNanos);
+            lookAgain(context, route.isCut() ? LOOK_AGAIN_NANOS : delayNanos);
         }
     }
 
@@ -81,7 +111,7 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
 
     /** Lets everything pass whose time has come. */
     void passDue() {
-        boolean isCut = network.isCut(from, to);
+        boolean isCut = route.isCut();
         long now = System.nanoTime();
         Arrival next = waiting.peek();
         while (!isCut && !passing && next != null && next.dueNanos() - now <= 0) {
@@ -99,9 +129,7 @@ final class Arrivals extends ChannelInboundHandlerAdapter {
         passDue();
         Arrival next = waiting.peek();
         if (next != null) {
-            lookAgain(
-                    context,
-                    network.isCut(from, to) ? LOOK_AGAIN_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
+            lookAgain(context, route.isCut() ? LOOK_AGAIN_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
         } else if (!context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(true);
         }

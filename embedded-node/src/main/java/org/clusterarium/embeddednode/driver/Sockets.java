@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.driver;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -25,6 +26,11 @@ final class Sockets {
         return address instanceof InetSocketAddress inet
                 && inet.getAddress() != null
                 && inet.getAddress().isLoopbackAddress();
+    }
+
+    /** The address from which the system would connect to a server on loopback, with any port. */
+    static InetSocketAddress loopbackFor(InetSocketAddress server) {
+        return new InetSocketAddress(server.getAddress() instanceof Inet6Address ? "::1" : "127.0.0.1", 0);
     }
 
     /** Closing will send RST: the peer sees the connection break, and nothing unsent goes out. */

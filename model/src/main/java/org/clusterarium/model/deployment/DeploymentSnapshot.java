@@ -11,6 +11,7 @@ import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -98,16 +99,23 @@ public record DeploymentSnapshot(
         List<HostStatus> all = new ArrayList<>(hosts);
         for (SentinelReport one : reports.all()) {
             String address = one.address().host();
-            if (all.stream().noneMatch(host -> host.host().address().equals(address))) {
+            if (all.stream().noneMatch(host -> host.has(one.address()))) {
                 all.add(new HostStatus(new Host(address, address), ProcessState.UNKNOWN, timeMicros, List.of()));
             }
-            all.replaceAll(host -> one.answers()
-                            && host.state() == ProcessState.KILLED
-                            && host.host().address().equals(address)
-                    ? new HostStatus(host.host(), ProcessState.RUNNING, host.sinceMicros(), host.nodes())
+            all.replaceAll(host -> one.answers() && host.state() == ProcessState.KILLED && host.has(one.address())
+                    ? new HostStatus(
+                            host.host(), ProcessState.RUNNING, host.sinceMicros(), host.nodes(), host.listeners())
                     : host);
         }
         return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);
+    }
+
+    /** The host on which the server or Sentinel at this address runs. */
+    public Optional<Host> hostAt(NodeAddress address) {
+        return hosts.stream()
+                .filter(host -> host.has(address))
+                .map(HostStatus::host)
+                .findFirst();
     }
 
     /** The connection over which a node sends its PINGs to another; empty if it has none, or does not tell. */

@@ -1,7 +1,10 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -10,9 +13,29 @@ import org.clusterarium.model.topology.NodeId;
  * @param state KILLED when all its nodes are killed, PAUSED when all are paused, RUNNING otherwise (UNKNOWN for remote hosts)
  * @param sinceMicros when that state began
  * @param nodes in port order
+ * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
  */
-public record HostStatus(Host host, ProcessState state, long sinceMicros, List<NodeId> nodes) {
+public record HostStatus(
+        Host host,
+        ProcessState state,
+        long sinceMicros,
+        List<NodeId> nodes,
+        @RecordCodec.Added Optional<List<NodeAddress>> listeners) {
     public HostStatus {
         nodes = List.copyOf(nodes);
+        listeners = listeners.map(List::copyOf);
+    }
+
+    /** A host that has its IP address for itself. */
+    public HostStatus(Host host, ProcessState state, long sinceMicros, List<NodeId> nodes) {
+        this(host, state, sinceMicros, nodes, Optional.empty());
+    }
+
+    /** Whether the server or Sentinel at this address runs on this host. */
+    public boolean has(NodeAddress address) {
+        return host.address().equals(address.host())
+                && listeners
+                        .map(own -> own.stream().anyMatch(one -> one.port() == address.port()))
+                        .orElse(true);
     }
 }

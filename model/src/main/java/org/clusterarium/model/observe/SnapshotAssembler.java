@@ -13,15 +13,16 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.observe.MemberViews.MajorityView;
-import org.clusterarium.model.observe.Surroundings.NodeProcess;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
@@ -107,7 +108,7 @@ public final class SnapshotAssembler {
 
     private static NodeStatus status(
             ClusterNode node, DeploymentSnapshot previous, Map<NodeId, NodeObservation> byId, Surroundings around) {
-        NodeProcess known = around.processes().get(node.id());
+        LabNode known = around.processes().get(node.id());
         ProcessState process = known == null ? ProcessState.UNKNOWN : known.state();
         NodeObservation observation = byId.get(node.id());
         if (observation == null) {
@@ -211,7 +212,7 @@ public final class SnapshotAssembler {
             around.hosts().forEach(host -> byHost.put(host, new ArrayList<>()));
             Map<String, Host> strangers = new TreeMap<>();
             for (ClusterNode node : topology.nodes()) {
-                NodeProcess process = around.processes().get(node.id());
+                LabNode process = around.processes().get(node.id());
                 Host host = process == null
                         ? strangers.computeIfAbsent(node.address().host(), address -> announced(node, address))
                         : process.host();
@@ -235,18 +236,22 @@ public final class SnapshotAssembler {
         }
 
         private static HostStatus status(Host host, List<NodeId> nodes, Surroundings around, long firstSeenMicros) {
-            List<NodeProcess> processes = nodes.stream()
+            List<LabNode> processes = nodes.stream()
                     .map(around.processes()::get)
                     .filter(Objects::nonNull)
                     .toList();
+            Optional<List<NodeAddress>> listeners =
+                    around.sharesAddress() && around.hosts().contains(host)
+                            ? Optional.of(around.addressesOn(host))
+                            : Optional.empty();
             if (processes.isEmpty()) {
-                return new HostStatus(host, ProcessState.UNKNOWN, firstSeenMicros, nodes);
+                return new HostStatus(host, ProcessState.UNKNOWN, firstSeenMicros, nodes, listeners);
             }
             ProcessState first = processes.get(0).state();
             boolean same = processes.stream().allMatch(process -> process.state() == first);
             long since =
-                    processes.stream().mapToLong(NodeProcess::sinceMicros).max().orElse(firstSeenMicros);
-            return new HostStatus(host, same ? first : ProcessState.RUNNING, since, nodes);
+                    processes.stream().mapToLong(LabNode::sinceMicros).max().orElse(firstSeenMicros);
+            return new HostStatus(host, same ? first : ProcessState.RUNNING, since, nodes, listeners);
         }
     }
 }

@@ -4,9 +4,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -16,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param processes every node a lab has started
  * @param probe what the probe workload saw
  */
-public record Surroundings(List<Host> hosts, Map<NodeId, NodeProcess> processes, ProbeReport probe) {
+public record Surroundings(List<Host> hosts, Map<NodeId, LabNode> processes, ProbeReport probe) {
     public static final Surroundings REMOTE = new Surroundings(List.of(), Map.of(), ProbeReport.NONE);
 
     public Surroundings {
@@ -24,11 +25,23 @@ public record Surroundings(List<Host> hosts, Map<NodeId, NodeProcess> processes,
         processes = Collections.unmodifiableMap(new LinkedHashMap<>(processes));
     }
 
-    /**
-     * A process of a lab.
-     *
-     * @param host where it runs: several hosts may share an address
-     * @param sinceMicros when its state began
-     */
-    public record NodeProcess(Host host, ProcessState state, long sinceMicros) {}
+    /** Of a lab with these servers and Sentinels. */
+    public static Surroundings ofLab(List<Host> hosts, List<LabNode> processes, ProbeReport probe) {
+        Map<NodeId, LabNode> byId = new LinkedHashMap<>();
+        processes.forEach(process -> byId.put(process.id(), process));
+        return new Surroundings(hosts, byId, probe);
+    }
+
+    /** Whether the hosts of a lab differ by their ports only, as on macOS. */
+    boolean sharesAddress() {
+        return hosts.size() > 1 && hosts.get(0).address().equals(hosts.get(1).address());
+    }
+
+    /** The addresses of the servers and Sentinels of a host. */
+    List<NodeAddress> addressesOn(Host host) {
+        return processes.values().stream()
+                .filter(process -> process.host().equals(host))
+                .map(LabNode::address)
+                .toList();
+    }
 }

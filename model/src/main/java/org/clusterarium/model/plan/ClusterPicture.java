@@ -76,6 +76,18 @@ public record ClusterPicture(
         return hosts.getOrDefault(node.id(), node.address().host());
     }
 
+    /** Whether the Sentinel or server at this address dies together with the host. */
+    public boolean isOn(NodeAddress address, String host) {
+        String known = hosts.get(AddressId.of(address));
+        if (known != null) {
+            return known.equals(host);
+        }
+        return address.host().equals(host)
+                || topology.nodes().stream()
+                        .anyMatch(node -> node.address().host().equals(address.host())
+                                && hostOf(node).equals(host));
+    }
+
     public NodeFacts factsOf(NodeId node) {
         return facts.getOrDefault(node, NodeFacts.UNKNOWN);
     }

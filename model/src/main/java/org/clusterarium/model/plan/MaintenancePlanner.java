@@ -137,13 +137,8 @@ public final class MaintenancePlanner {
     /** @param withHost whether they were away together with it */
     private void restartSentinels(String host, boolean withHost) {
         SentinelReports reports = picture.watching().reports();
-        List<String> addresses = picture.topology().nodes().stream()
-                .filter(node -> picture.hostOf(node).equals(host))
-                .map(node -> node.address().host())
-                .toList();
         for (SentinelReport sentinel : reports.all()) {
-            String at = sentinel.address().host();
-            boolean isThere = sentinel.answers() && (at.equals(host) || addresses.contains(at));
+            boolean isThere = sentinel.answers() && picture.isOn(sentinel.address(), host);
             if (isThere && (withHost || isToUpgrade(sentinel.version()))) {
                 reports.masterNames().stream()
                         .findFirst()

@@ -100,12 +100,12 @@ final class MaintenanceRisks {
     /** Whether the Sentinels on other hosts could still replace a master. */
     private List<Finding> withoutSentinels(PlanStep.HandOver work) {
         SentinelReports reports = picture.watching().reports();
-        Set<String> addresses = picture.topology().nodes().stream()
+        Set<String> hosts = picture.topology().nodes().stream()
                 .filter(node -> work.nodes().size() > 1 && picture.hostOf(node).equals(work.host())
                         || work.nodes().contains(node.id()) && isAlone(node))
-                .map(node -> node.address().host())
+                .map(picture::hostOf)
                 .collect(Collectors.toSet());
-        SentinelReports left = reports.after(address -> addresses.contains(address.host()));
+        SentinelReports left = reports.after(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host)));
         List<Finding> findings = new ArrayList<>();
         for (String name : reports.masterNames()) {
             FailoverOutlook outlook = FailoverOutlook.of(left, name);

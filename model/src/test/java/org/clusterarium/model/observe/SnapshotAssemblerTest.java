@@ -3,15 +3,14 @@ package org.clusterarium.model.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.observe.Surroundings.NodeProcess;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
@@ -277,20 +276,20 @@ class SnapshotAssemblerTest {
     }
 
     private static Surroundings lab(boolean firstKilled) {
-        return new Surroundings(
+        return Surroundings.ofLab(
                 HOSTS,
-                Map.of(
-                        A,
+                List.of(
                         firstKilled
-                                ? new NodeProcess(HOSTS.get(0), ProcessState.KILLED, 1_700)
-                                : new NodeProcess(HOSTS.get(0), ProcessState.RUNNING, 10),
-                        B,
-                        new NodeProcess(HOSTS.get(1), ProcessState.RUNNING, 10),
-                        C,
-                        new NodeProcess(HOSTS.get(2), ProcessState.RUNNING, 10),
-                        R,
-                        new NodeProcess(HOSTS.get(1), ProcessState.RUNNING, 10)),
+                                ? process(A, 0, 7000, ProcessState.KILLED, 1_700)
+                                : process(A, 0, 7000, ProcessState.RUNNING, 10),
+                        process(B, 1, 7000, ProcessState.RUNNING, 10),
+                        process(C, 2, 7000, ProcessState.RUNNING, 10),
+                        process(R, 1, 7001, ProcessState.RUNNING, 10)),
                 ProbeReport.NONE);
+    }
+
+    private static LabNode process(NodeId id, int host, int port, ProcessState state, long sinceMicros) {
+        return new LabNode(id, NodeAddress.of(HOSTS.get(host).address(), port), HOSTS.get(host), state, sinceMicros);
     }
 
     private static NodeStatus status(DeploymentSnapshot snapshot, NodeId node) {

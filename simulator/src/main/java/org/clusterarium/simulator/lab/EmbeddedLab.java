@@ -242,7 +242,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     private NodeAddress startFurther(String name) throws IOException, NodeStartException {
         LabHost host = host(name);
-        NodeAddress address = addresses.further(host.describe(), seeds());
+        NodeAddress address = further(host.address(), false);
         LabProcess process = process(host, address);
         process.start();
         try {
@@ -253,6 +253,21 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         }
         processes.add(process);
         return address;
+    }
+
+    /** The first free address behind those of the servers, or of the Sentinels. */
+    private NodeAddress further(String ip, boolean isSentinel) {
+        int last = (isSentinel ? sentinels : processes)
+                .stream()
+                        .map(LabProcess::address)
+                        .filter(address -> address.host().equals(ip))
+                        .mapToInt(NodeAddress::port)
+                        .max()
+                        .orElse(addresses.nodes().getFirst().address().port() - 1);
+        return LabPorts.behind(
+                new NodeAddress(ip, last, 0),
+                !isSentinel,
+                port -> hosts.stream().anyMatch(host -> host.address().equals(ip) && host.owns(port)));
     }
 
     private <T> CompletionStage<T> inTurn(Callable<T> work) {
@@ -301,11 +316,22 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             network.heal();
             hosts.forEach(host -> host.disk().change(HostDisk.GOOD));
         } else if (ofProcesses instanceof Fault.MoveHost move) {
-            LabHost moved = host(move.host());
-            moved.moveTo(addresses.another(hosts()));
+            move(host(move.host()), targets);
         }
         for (LabProcess target : targets) {
             ProcessFaults.carryOut(ofProcesses.change(), target);
+        }
+    }
+
+    /** Where the system has no further IP address, the host's processes get other ports. To all others, that is a new address too. */
+    private void move(LabHost host, List<LabProcess> own) {
+        String next = LabAddresses.next(hosts.stream().map(LabHost::address).toList());
+        if (!addresses.isShared() && LabPorts.exists(next)) {
+            host.moveTo(next);
+            return;
+        }
+        for (LabProcess process : own) {
+            process.moveTo(further(host.address(), sentinels.contains(process)));
         }
     }
 

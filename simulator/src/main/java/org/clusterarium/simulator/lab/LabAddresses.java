@@ -1,13 +1,15 @@
 package org.clusterarium.simulator.lab;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
@@ -33,27 +35,70 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         sentinels = List.copyOf(sentinels);
     }
 
-    /** Chooses addresses that are free at this moment. */
+    /**
+     * Chooses addresses that are free at this moment.
+     *
+     * @throws LabStartException if a port of the options is in use, or if no free ports are found
+     */
     public static LabAddresses choose(LabOptions options) throws LabStartException {
-        boolean ownAddresses = canBind(hostAddress(options.hosts() - 1), 0);
-        if (options.basePort() != 0) {
-            LabAddresses addresses = at(options, options.basePort(), ownAddresses);
-            addresses.requireFree();
-            return addresses;
+        if (options.basePort() == 0) {
+            return onFreePorts(options, Set.of());
         }
+        LabAddresses addresses = at(options, options.basePort(), hasOwnAddresses(options));
+        Optional<String> taken = addresses.firstInUse();
+        if (taken.isPresent()) {
+            throw new LabStartException("The port " + taken.get() + " is in use by another program or lab. Close it, or"
+                    + " choose other ports with --base-port (0 takes free ones)");
+        }
+        return addresses;
+    }
+
+    /**
+     * The same hosts and nodes once more, on free ports that these addresses do not have.
+     *
+     * @throws LabStartException if no free ports are found
+     */
+    public LabAddresses onOtherPorts(LabOptions options) throws LabStartException {
+        return onFreePorts(options, ports());
+    }
+
+    private static LabAddresses onFreePorts(LabOptions options, Set<Integer> reserved) throws LabStartException {
+        boolean ownAddresses = hasOwnAddresses(options);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int base = ThreadLocalRandom.current().nextInt(LOWEST_FREE_BASE, HIGHEST_FREE_BASE);
             LabAddresses addresses = at(options, base, ownAddresses);
-            boolean isFree = addresses.nodes.stream().allMatch(LabAddresses::isFree)
-                    && addresses.sentinels.stream()
-                            .allMatch(one ->
-                                    canBind(one.address().host(), one.address().port()));
-            if (isFree) {
+            if (Collections.disjoint(addresses.ports(), reserved)
+                    && addresses.firstInUse().isEmpty()) {
                 return addresses;
             }
         }
         throw new LabStartException("No free ports were found between " + LOWEST_FREE_BASE + " and " + HIGHEST_FREE_BASE
                 + "; choose a base port yourself (--base-port)");
+    }
+
+    private static boolean hasOwnAddresses(LabOptions options) {
+        return IntStream.range(0, options.hosts()).allMatch(host -> LabPorts.exists(hostAddress(host)));
+    }
+
+    /** Whether the hosts differ by their ports only. */
+    boolean isShared() {
+        return hosts.getFirst().address().equals(SHARED_ADDRESS);
+    }
+
+    private Stream<NodeAddress> all() {
+        return Stream.concat(nodes.stream(), sentinels.stream()).map(Candidate::address);
+    }
+
+    private Set<Integer> ports() {
+        return all().flatMapToInt(LabPorts::of).boxed().collect(Collectors.toSet());
+    }
+
+    /** As {@code ip:port}. */
+    private Optional<String> firstInUse() {
+        return all().flatMap(node -> LabPorts.of(node)
+                        .filter(port -> !LabPorts.isFree(node.host(), port))
+                        .mapToObj(port -> node.host() + ":" + port))
+                .findFirst();
     }
 
     /** Of a simulation, where every port is free. */
@@ -94,37 +139,6 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         return sentinels;
     }
 
-    /** A free address for one more node on the host: the first port behind those in use there. */
-    NodeAddress further(Host host, List<NodeAddress> taken) {
-        int port = taken.stream()
-                .filter(address -> address.host().equals(host.address()))
-                .mapToInt(NodeAddress::port)
-                .max()
-                .orElse(LOWEST_FREE_BASE);
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            port++;
-            NodeAddress address = NodeAddress.of(host.address(), port);
-            if (canBind(address.host(), address.port()) && canBind(address.host(), address.busPort())) {
-                return address;
-            }
-        }
-        throw new IllegalStateException("No free port was found on " + host.name());
-    }
-
-    /**
-     * An address for a host that loses its own.
-     *
-     * @param now the hosts as they are
-     * @throws IllegalStateException if this system has no further one
-     */
-    String another(List<Host> now) {
-        String next = next(now.stream().map(Host::address).toList());
-        if (!canBind(next, 0)) {
-            throw new IllegalStateException("This system has no further address for a host. A simulation has");
-        }
-        return next;
-    }
-
     /** The address behind the highest one, of those that differ in their last number. */
     public static String next(List<String> taken) {
         int highest = 0;
@@ -139,40 +153,8 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         return network + (highest + 1);
     }
 
-    private static String hostAddress(int host) {
+    /** The address of a host that has its own; the first host has the number 0. */
+    public static String hostAddress(int host) {
         return "127.0.0." + (FIRST_HOST_NUMBER + host);
-    }
-
-    private void requireFree() throws LabStartException {
-        for (Candidate node : nodes) {
-            requireFree(node.address().host(), node.address().port(), "port");
-            requireFree(node.address().host(), node.address().busPort(), "cluster bus port");
-        }
-        for (Candidate sentinel : sentinels) {
-            requireFree(sentinel.address().host(), sentinel.address().port(), "port");
-        }
-    }
-
-    private static void requireFree(String ip, int port, String what) throws LabStartException {
-        if (!canBind(ip, port)) {
-            throw new LabStartException(
-                    "The " + what + " " + ip + ":" + port + " is in use, perhaps by another lab. Close it, or"
-                            + " choose other ports with --base-port (0 takes free ones)");
-        }
-    }
-
-    private static boolean isFree(Candidate node) {
-        return canBind(node.address().host(), node.address().port())
-                && canBind(node.address().host(), node.address().busPort());
-    }
-
-    private static boolean canBind(String ip, int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(ip), port));
-            return true;
-        } catch (IOException inUse) {
-            return false;
-        }
     }
 }

@@ -68,6 +68,7 @@ public interface LabCore {
             String text = Files.readString(file);
             ConfigFile.read(text, config, path -> null);
             config.startedFrom(text);
+            config.set(Directives.PORT, (long) address.port());
             config.set(Directives.BIND, address.host());
             config.set(Directives.BIND_SOURCE_ADDR, address.host());
             return config;

@@ -1,11 +1,13 @@
 package org.clusterarium.simulator.lab;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.embeddednode.driver.NodeDisk;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.engine.HostDisk;
 
 /** A host of a lab on real sockets. Safe from any thread. */
@@ -13,6 +15,7 @@ final class LabHost {
     private final String name;
     private final LabDisk disk = new LabDisk();
     private final Set<Integer> openPorts = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> ownPorts = ConcurrentHashMap.newKeySet();
     private volatile String address;
 
     LabHost(Host host) {
@@ -36,6 +39,20 @@ final class LabHost {
     /** On which all its nodes have their files. */
     LabDisk disk() {
         return disk;
+    }
+
+    /** These ports belong to a node of this host, even while it is down. */
+    void reserve(NodeAddress node) {
+        ownPorts.addAll(List.of(node.port(), node.busPort()));
+    }
+
+    /** The node will not use these ports again. */
+    void release(NodeAddress node) {
+        ownPorts.removeAll(List.of(node.port(), node.busPort()));
+    }
+
+    boolean owns(int port) {
+        return ownPorts.contains(port);
     }
 
     /** A node of this host listens there. */

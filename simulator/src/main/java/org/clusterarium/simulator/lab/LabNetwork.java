@@ -1,31 +1,40 @@
 package org.clusterarium.simulator.lab;
 
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeNetwork;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.network.HostLines;
 import org.clusterarium.simulator.network.Latency;
 import org.clusterarium.simulator.network.Separation;
 
 /**
- * The network between the hosts of a lab on real sockets. Clients of other addresses, such as those of this machine, always get through. Safe from any thread.
+ * The network between the hosts of a lab on real sockets. Hosts may share an IP address: the network knows the ports of their nodes, and each connection that a node
+ * opens. All other connections are those of clients, and always get through. Safe from any thread.
  */
-final class LabNetwork implements NodeNetwork {
+final class LabNetwork {
     private static final long NANOS_PER_MICRO = 1_000;
 
     private final List<LabHost> hosts;
     private final NodeRandom random = new NodeRandom(EmbeddedNode.newSeed());
     private final HostLines lines = new HostLines();
+    /** Who opened the connections that no node has accepted yet. */
+    private final Map<Connection, LabHost> openers = new ConcurrentHashMap<>();
+
     private volatile boolean hasSlowLines;
     /** By the names of hosts, which stay when their addresses change. */
     private volatile Separation separation = Separation.NONE;
 
     private volatile Fault.Weather weather = Fault.Weather.QUIET;
     private volatile boolean isBorderClosed;
+
+    private record Connection(InetSocketAddress client, InetSocketAddress server) {}
 
     LabNetwork(List<LabHost> hosts) {
         this.hosts = List.copyOf(hosts);
@@ -35,16 +44,8 @@ final class LabNetwork implements NodeNetwork {
      * Changes the network.
      *
      * @throws IllegalArgumentException for an unknown host
-     * @throws IllegalStateException if the hosts share one address
      */
     void change(Fault.OfNetwork fault) {
-        Set<String> addresses = hosts.stream().map(LabHost::address).collect(Collectors.toSet());
-        if (addresses.size() < hosts.size()) {
-            throw new IllegalStateException("The hosts of this lab share the address "
-                    + hosts.getFirst().address()
-                    + ", because this system has no other: there is no network between them."
-                    + " A simulation has one");
-        }
         switch (fault) {
             case Fault.Cut cut -> {
                 cut.hosts().forEach(this::require);
@@ -83,37 +84,80 @@ final class LabNetwork implements NodeNetwork {
         isBorderClosed = true;
     }
 
-    /** {@inheritDoc} The port of a node that has ended may belong to another program: it leads nowhere until the node is back. */
-    @Override
-    public boolean leadsTo(String ip, int port) {
+    /** Whether nodes may connect there. The port of a node that has ended may belong to another program: it leads nowhere until the node is back. */
+    boolean leadsTo(String ip, int port) {
         return !isBorderClosed || hosts.stream().anyMatch(host -> host.address().equals(ip) && host.listensAt(port));
     }
 
-    private String name(String address) {
-        for (LabHost host : hosts) {
-            if (host.address().equals(address)) {
-                return host.name();
+    /** A node has ended. It will not accept the connections that waited for it. */
+    void ended(NodeAddress node) {
+        openers.keySet()
+                .removeIf(waiting -> ip(waiting.server()).equals(node.host())
+                        && (waiting.server().getPort() == node.port()
+                                || waiting.server().getPort() == node.busPort()));
+    }
+
+    private static String ip(InetSocketAddress address) {
+        return address.getAddress().getHostAddress();
+    }
+
+    /** The network as the nodes of this host use it. */
+    NodeNetwork of(LabHost own) {
+        return new NodeNetwork() {
+            @Override
+            public Route connects(InetSocketAddress local, InetSocketAddress server) {
+                for (LabHost other : hosts) {
+                    if (other.address().equals(ip(server)) && other.owns(server.getPort())) {
+                        openers.put(new Connection(local, server), own);
+                        return new Line(other.name(), own.name());
+                    }
+                }
+                return Route.DIRECT;
             }
-        }
-        return "";
-    }
 
-    @Override
-    public boolean isCut(String from, String to) {
-        Separation now = separation;
-        String sender = now.group().isEmpty() ? "" : name(from);
-        return !sender.isEmpty() && now.isBetween(sender, name(to));
-    }
+            @Override
+            public void connectFailed(InetSocketAddress local, InetSocketAddress server) {
+                openers.remove(new Connection(local, server));
+            }
 
-    @Override
-    public long delayMicros(String from, String to, int bytes) {
-        Fault.Weather now = weather;
-        boolean isQuick = now.equals(Fault.Weather.QUIET) && !hasSlowLines;
-        return isQuick || from.equals(to) || name(from).isEmpty() ? 0 : draw(name(from), name(to), bytes, now);
+            @Override
+            public Route accepts(InetSocketAddress client, InetSocketAddress listening) {
+                LabHost other = openers.remove(new Connection(client, listening));
+                return other == null ? Route.DIRECT : new Line(other.name(), own.name());
+            }
+
+            @Override
+            public boolean leadsTo(String ip, int port) {
+                return LabNetwork.this.leadsTo(ip, port);
+            }
+        };
     }
 
     private synchronized long draw(String from, String to, int bytes, Fault.Weather now) {
         long between = now.equals(Fault.Weather.QUIET) ? 0 : new Latency(now).draw(random);
         return between + lines.delayMicros(from, to, bytes, System.nanoTime() / NANOS_PER_MICRO, random);
+    }
+
+    /** From one host to another, by their names. */
+    private final class Line implements NodeNetwork.Route {
+        private final String from;
+        private final String to;
+
+        Line(String from, String to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public boolean isCut() {
+            return separation.isBetween(from, to);
+        }
+
+        @Override
+        public long delayMicros(int bytes) {
+            Fault.Weather now = weather;
+            boolean isQuick = now.equals(Fault.Weather.QUIET) && !hasSlowLines;
+            return isQuick || from.equals(to) ? 0 : draw(from, to, bytes, now);
+        }
     }
 }

@@ -26,11 +26,12 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     record Surroundings(RecordedTimeline timeline, BusRecorder bus, LabNetwork network, LongSupplier nowMicros) {}
 
     private final LabHost host;
-    private final int port;
-    private final int busPort;
     private final Path folder;
     private final LabCore core;
     private final Surroundings lab;
+
+    /** Only its ports count: the IP address is the host's. */
+    private volatile NodeAddress ports;
 
     private volatile @Nullable NodeId id;
     private NodeAddress identifiedAt;
@@ -46,12 +47,12 @@ final class LabProcess implements FaultTarget<NodeStartException> {
      */
     LabProcess(LabHost host, NodeAddress address, Path folder, LabCore core, Surroundings lab) {
         this.host = host;
-        this.port = address.port();
-        this.busPort = address.busPort();
+        this.ports = address;
         this.identifiedAt = address;
         this.folder = folder;
         this.core = core;
         this.lab = lab;
+        host.reserve(address);
     }
 
     @Override
@@ -61,7 +62,15 @@ final class LabProcess implements FaultTarget<NodeStartException> {
 
     @Override
     public NodeAddress address() {
-        return new NodeAddress(host.address(), port, busPort);
+        NodeAddress now = ports;
+        return new NodeAddress(host.address(), now.port(), now.busPort());
+    }
+
+    /** The process has the ports of this address from its next start on. */
+    void moveTo(NodeAddress other) {
+        host.release(ports);
+        host.reserve(other);
+        ports = other;
     }
 
     @Override
@@ -73,7 +82,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     void identified(NodeId identity) {
         id = identity;
         identifiedAt = address();
-        lab.bus().listens(new InetSocketAddress(host.address(), busPort), identity);
+        lab.bus().listens(new InetSocketAddress(host.address(), ports.busPort()), identity);
     }
 
     @Override
@@ -93,10 +102,11 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     @Override
     public synchronized void start() throws NodeStartException {
         require(state == ProcessState.KILLED, "runs already");
-        EmbeddedNode node = EmbeddedNode.start(core.next(new Tap(), address()).on(lab.network(), host.disk()));
+        EmbeddedNode node = EmbeddedNode.start(
+                core.next(new Tap(), address()).on(lab.network().of(host), host.disk()));
         running = node;
-        host.opened(port);
-        host.opened(busPort);
+        host.opened(ports.port());
+        host.opened(ports.busPort());
         changed(ProcessState.RUNNING);
         node.onExit().thenRun(() -> Thread.ofVirtual().start(() -> exited(node)));
     }
@@ -122,12 +132,13 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     }
 
     private void closePorts() {
-        host.closed(port);
-        host.closed(busPort);
+        host.closed(ports.port());
+        host.closed(ports.busPort());
     }
 
     private void gone() {
         closePorts();
+        lab.network().ended(address());
         NodeId identity = id;
         if (identity != null) {
             lab.bus().died(identity);

@@ -121,8 +121,7 @@ final class FaultPlayer {
     private void killHost(Server master) {
         master.kill(State.WITHOUT_POWER);
         bed.sentinels().stream()
-                .filter(one -> one.announced().host().equals(master.announced().host()))
-                .limit(1)
+                .filter(one -> one.host().equals(master.host()))
                 .forEach(one -> one.kill(State.WITHOUT_POWER));
     }
 

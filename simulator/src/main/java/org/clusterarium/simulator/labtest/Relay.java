@@ -6,7 +6,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,18 +19,21 @@ import org.clusterarium.simulator.survival.Sighting.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of a test: every connection to a server passes here. It tells servers from the application by the address from which they connect. It
- * accepts connections to a dead server and resets them at once, because it would not see attempts that the system refuses.
+ * The network of a test: every connection to a server passes here. It accepts connections to a dead server and closes them at their first
+ * bytes, because it would not see attempts that the system refuses.
  */
 final class Relay implements AutoCloseable {
     private static final BiPredicate<Server, Server> NOWHERE = (one, other) -> false;
     private static final int BACKLOG = 511;
     private static final long LOOK_MILLIS = 10;
+    /** Servers speak as soon as they are connected. A caller that is silent for so long is the application. */
+    private static final int SILENCE_MILLIS = 500;
 
     private final List<Server> servers;
     private final Function<Server, Wiretap> taps;
     private final Set<ServerSocket> listeners = ConcurrentHashMap.newKeySet();
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final Map<Server, Caller> handshakes = new ConcurrentHashMap<>();
     private volatile BiPredicate<Server, Server> cut = NOWHERE;
 
     /** @param taps makes a listener for a connection of the application */
@@ -37,16 +42,18 @@ final class Relay implements AutoCloseable {
         this.taps = taps;
     }
 
-    /** Opens a port that the server announces. */
-    void listen(Server server, int port) throws IOException {
+    /** Opens the client port or the bus port that the server announces. */
+    void listen(Server server, boolean isBus) throws IOException {
+        int port = isBus ? server.announced().busPort() : server.announced().port();
+        int hidden = isBus ? server.hidden().busPort() : server.hidden().port();
         ServerSocket listener = new ServerSocket(
                 port, BACKLOG, InetAddress.getByName(server.announced().host()));
         listeners.add(listener);
         Thread.startVirtualThread(() -> {
             try {
                 while (true) {
-                    Link link = new Link(listener.accept(), server);
-                    Thread.startVirtualThread(() -> link.run(port));
+                    Link link = new Link(listener.accept(), server, new Caller(servers, handshakes, server, isBus));
+                    Thread.startVirtualThread(() -> link.run(hidden));
                 }
             } catch (IOException closed) {
                 closeQuietly(listener);
@@ -88,25 +95,20 @@ final class Relay implements AutoCloseable {
         private final Socket caller;
         private final Socket callee = new Socket();
         private final Server target;
-        /** Null for the application. */
-        private final @Nullable Server source;
-
-        private final @Nullable Wiretap tap;
+        private final Caller source;
+        /** Hears only the application. */
+        private final Wiretap tap;
         /** Of the target, when the connection came. */
         private final State found;
 
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-        Link(Socket caller, Server target) {
+        Link(Socket caller, Server target, Caller source) {
             this.caller = caller;
             this.target = target;
+            this.source = source;
             found = target.state();
-            String from = caller.getInetAddress().getHostAddress();
-            source = servers.stream()
-                    .filter(one -> one.hidden().host().equals(from))
-                    .findAny()
-                    .orElse(null);
-            tap = source == null ? taps.apply(target) : null;
+            tap = taps.apply(target);
             links.add(this);
         }
 
@@ -114,7 +116,7 @@ final class Relay implements AutoCloseable {
             try {
                 caller.setTcpNoDelay(true);
                 if (found == State.DEAD) {
-                    end(Cause.REFUSED);
+                    refuse();
                     return;
                 } else if (found != State.WITHOUT_POWER) {
                     callee.setTcpNoDelay(true);
@@ -122,23 +124,39 @@ final class Relay implements AutoCloseable {
                     Thread.startVirtualThread(this::carryReplies);
                 }
             } catch (IOException refused) {
-                end(Cause.REFUSED);
+                refuse();
                 return;
             }
             carryRequests();
         }
 
+        /** Reads the first bytes before it closes: only the attempts of the application count. */
+        private void refuse() {
+            byte[] buffer = new byte[1 << 14];
+            try {
+                caller.setSoTimeout(SILENCE_MILLIS);
+                int count = caller.getInputStream().read(buffer);
+                source.sent(buffer, count);
+                end(count > 0 ? Cause.REFUSED : Cause.BY_APPLICATION);
+            } catch (SocketTimeoutException silent) {
+                end(Cause.REFUSED);
+            } catch (IOException reset) {
+                end(Cause.BY_APPLICATION);
+            }
+        }
+
         private void carryRequests() {
             byte[] buffer = new byte[1 << 14];
             for (int count = read(caller, buffer); count > 0; count = read(caller, buffer)) {
-                if (tap != null) {
+                source.sent(buffer, count);
+                if (source.isApplication()) {
                     tap.sent(buffer, count);
                 } else {
                     awaitPassage();
                 }
                 write(callee, buffer, count);
             }
-            if (tap == null) {
+            if (!source.isApplication()) {
                 awaitPassage();
             }
             end(Cause.BY_APPLICATION);
@@ -148,7 +166,7 @@ final class Relay implements AutoCloseable {
             byte[] buffer = new byte[1 << 14];
             for (int count = read(callee, buffer); count > 0; count = read(callee, buffer)) {
                 awaitPassage();
-                if (tap == null || (!hasEnded.get() && tap.received(buffer, count))) {
+                if (!source.isApplication() || (!hasEnded.get() && tap.received(buffer, count))) {
                     write(caller, buffer, count);
                 }
             }
@@ -163,23 +181,26 @@ final class Relay implements AutoCloseable {
         }
 
         boolean joins(Server server) {
-            return server.equals(target) || server.equals(source);
+            return server.equals(target) || server.equals(source.server());
         }
 
         boolean isHeld() {
+            Server from = source.server();
             return found == State.WITHOUT_POWER
                     || target.state() == State.WITHOUT_POWER
-                    || (source != null
-                            && (source.state() == State.WITHOUT_POWER
-                                    || cut.test(source, target)
-                                    || cut.test(target, source)));
+                    || (from != null
+                            && (from.state() == State.WITHOUT_POWER
+                                    || cut.test(from, target)
+                                    || cut.test(target, from)));
         }
 
         void end(Cause cause) {
             if (hasEnded.compareAndSet(false, true)) {
-                if (tap != null) {
+                // a caller that hangs up before its first command may be a server
+                if (source.isApplication() && (source.hasSpoken() || cause != Cause.BY_APPLICATION)) {
                     tap.ended(cause);
                 }
+                source.endHandshake();
                 links.remove(this);
                 closeQuietly(caller);
                 closeQuietly(callee);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class Server {
         WITHOUT_POWER
     }
 
+    private final String host;
     private final NodeAddress announced;
     private final NodeAddress hidden;
     private final Path folder;
@@ -30,11 +32,16 @@ final class Server {
 
     private volatile State state = State.DEAD;
     private volatile @Nullable ServerProcess process;
+    private volatile @Nullable String nodeId;
     private boolean isClosed;
 
-    /** @param hidden where it listens, and from where it connects */
-    Server(NodeAddress announced, NodeAddress hidden, Path folder, ServerProcess.Launcher launcher) {
-        this.announced = announced;
+    /**
+     * @param announced its address and the name of its host
+     * @param hidden where it listens
+     */
+    Server(Candidate announced, NodeAddress hidden, Path folder, ServerProcess.Launcher launcher) {
+        this.host = announced.host();
+        this.announced = announced.address();
         this.hidden = hidden;
         this.folder = folder;
         this.launcher = launcher;
@@ -43,6 +50,21 @@ final class Server {
     /** {@code host:port}, as the application knows it. */
     String name() {
         return announced.hostAndPort();
+    }
+
+    /** The name of its host. */
+    String host() {
+        return host;
+    }
+
+    /** Its id in the cluster; null before {@link #identified}, and with Sentinels. */
+    @Nullable
+    String nodeId() {
+        return nodeId;
+    }
+
+    void identified(String id) {
+        nodeId = id;
     }
 
     NodeAddress announced() {

@@ -1,8 +1,6 @@
 package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeTap;
+import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabCore;
@@ -25,7 +24,6 @@ final class ServerFiles {
     private final SentinelFiles group;
     private final Optional<Path> program;
     private final Path root;
-    private int made;
 
     /** @param program a real server; empty for Java nodes */
     ServerFiles(LabOptions options, LabAddresses addresses, Optional<Path> program, Path root) {
@@ -35,30 +33,62 @@ final class ServerFiles {
         this.root = root;
     }
 
-    Server server(NodeAddress address) throws IOException {
+    /** @param hidden where the server listens, behind the relay */
+    Server server(Candidate announced, NodeAddress hidden) throws IOException {
+        NodeAddress address = announced.address();
         String role = options.sentinels() > 0
                 ? group.server(address, "")
-                : SentinelFiles.common(address, "") + """
+                : """
                 cluster-enabled yes
+                cluster-port %d
                 cluster-announce-ip %s
+                cluster-announce-port %d
+                cluster-announce-bus-port %d
                 cluster-node-timeout %d
                 appendonly yes
                 save ""
                 repl-diskless-sync-delay 0
-                """.formatted(address.host(), options.nodeTimeoutMillis());
+                """.formatted(
+                                hidden.busPort(),
+                                address.host(),
+                                address.port(),
+                                address.busPort(),
+                                options.nodeTimeoutMillis());
         // a busy disk of this machine must not add faults of its own
-        return prepare(address, role + "appendfsync no\nreplica-announce-ip " + address.host() + "\n", false);
+        String more = """
+                appendfsync no
+                replica-announce-ip %s
+                replica-announce-port %d
+                masteruser default
+                masterauth %s
+                """.formatted(address.host(), address.port(), Caller.signature(address));
+        return prepare(announced, hidden, role + more, false);
     }
 
-    Server sentinel(NodeAddress address) throws IOException {
-        String more = "sentinel announce-ip %s\nsentinel failover-timeout %s %d\n"
-                .formatted(address.host(), options.masterNames().getFirst(), 2 * options.nodeTimeoutMillis());
-        return prepare(address, group.sentinel(address, "") + more, true);
+    /** @param hidden where the Sentinel listens, behind the relay */
+    Server sentinel(Candidate announced, NodeAddress hidden) throws IOException {
+        NodeAddress address = announced.address();
+        String more = """
+                sentinel announce-ip %1$s
+                sentinel announce-port %2$d
+                sentinel failover-timeout %3$s %4$d
+                sentinel auth-user %3$s default
+                sentinel auth-pass %3$s %5$s
+                sentinel sentinel-user default
+                sentinel sentinel-pass %5$s
+                """.formatted(
+                        address.host(),
+                        address.port(),
+                        options.masterNames().getFirst(),
+                        2 * options.nodeTimeoutMillis(),
+                        Caller.signature(address));
+        return prepare(announced, hidden, group.sentinel(address, "") + more, true);
     }
 
-    private Server prepare(NodeAddress address, String settings, boolean isSentinel) throws IOException {
-        NodeAddress hidden = new NodeAddress(ownAddress(), address.port(), address.busPort());
-        Path folder = Files.createDirectory(root.resolve(hidden.host()));
+    /** The lines with the hidden address come last, so they replace those with the announced one. */
+    private Server prepare(Candidate address, NodeAddress hidden, String settings, boolean isSentinel)
+            throws IOException {
+        Path folder = Files.createDirectory(root.resolve(address.host() + "-" + hidden.port()));
         String text = settings
                 + SentinelFiles.common(hidden, "dir \"" + folder.toString().replace("\\", "\\\\") + "\"\n");
         Path file = Files.writeString(folder.resolve("server.conf"), text);
@@ -75,18 +105,5 @@ final class ServerFiles {
             command.add("--sentinel");
         }
         return new Server(address, hidden, folder, () -> ServerProcess.Real.start(command, folder.resolve(LOG)));
-    }
-
-    private String ownAddress() {
-        String address = "127.0.1." + ++made;
-        try {
-            new ServerSocket(0, 1, InetAddress.getByName(address)).close();
-            return address;
-        } catch (IOException e) {
-            throw new LabTestException(
-                    "Each server needs a loopback address of its own, and this system lacks " + address
-                            + ". On macOS, run: for n in 1 2 3 4 5 6; do sudo ifconfig lo0 alias 127.0.1.$n; done",
-                    e);
-        }
     }
 }

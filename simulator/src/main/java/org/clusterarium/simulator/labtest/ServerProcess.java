@@ -53,14 +53,7 @@ interface ServerProcess {
 
         @Override
         public void suspend(boolean isSuspended) {
-            try {
-                new ProcessBuilder("sh", "-c", "kill -" + (isSuspended ? "STOP " : "CONT ") + process.pid())
-                        .start()
-                        .onExit()
-                        .join();
-            } catch (IOException e) {
-                throw new LabTestException("This system cannot suspend a real server: " + e.getMessage(), e);
-            }
+            ProcessSuspension.set(process.pid(), isSuspended);
         }
     }
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabFormation;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -44,18 +43,24 @@ final class Testbed implements AutoCloseable {
     /** Starts all processes and introduces them. */
     void form(LabOptions options, Optional<Path> program) throws IOException, InterruptedException, LabStartException {
         LabAddresses addresses = LabAddresses.choose(options);
+        LabAddresses hidden = addresses.onOtherPorts(options);
         ServerFiles files = new ServerFiles(options, addresses, program, folder.path());
-        for (Candidate node : addresses.nodes()) {
-            add(files.server(node.address()), servers);
+        for (int i = 0; i < addresses.nodes().size(); i++) {
+            add(files.server(addresses.nodes().get(i), hidden.nodes().get(i).address()), servers);
         }
-        for (Candidate node : addresses.sentinels()) {
-            add(files.sentinel(node.address()), sentinels);
+        for (int i = 0; i < addresses.sentinels().size(); i++) {
+            add(
+                    files.sentinel(
+                            addresses.sentinels().get(i),
+                            hidden.sentinels().get(i).address()),
+                    sentinels);
         }
         all.forEach(this::boot);
         commands = CommandTable.parse(servers.getFirst().require("COMMAND"), new NodeReply.Nothing());
         if (sentinels.isEmpty()) {
             for (Server server : servers) {
-                relay.listen(server, server.announced().busPort());
+                server.identified(server.require("CLUSTER", "MYID").exact());
+                relay.listen(server, true);
             }
             LabFormation.form(
                     ClusterLayout.plan(addresses.nodes(), options.replicas()), LabTransport.PLAIN, (address, id) -> {});
@@ -65,7 +70,7 @@ final class Testbed implements AutoCloseable {
     private void add(Server server, List<Server> kind) throws IOException {
         kind.add(server);
         all.add(server);
-        relay.listen(server, server.announced().port());
+        relay.listen(server, false);
     }
 
     /** Servers and Sentinels. */

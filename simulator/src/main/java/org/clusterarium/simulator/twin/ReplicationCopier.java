@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
@@ -59,7 +58,7 @@ final class ReplicationCopier {
                 originals.stream().map(one -> server(one, originals)).toList();
         List<ReplicationTwin.Sentinel> sentinels = new ArrayList<>();
         for (SentinelReport sentinel : reports.all()) {
-            Host host = hostOf(sentinel.address());
+            Host host = TwinAddresses.hostAt(shown, sentinel.address());
             NodeAddress copy = at(host).next(sentinel.address().port(), ports);
             copies.put(sentinel.address().hostAndPort(), copy);
             sentinels.add(new ReplicationTwin.Sentinel(host.name(), copy, sentinel.key(), !lives(sentinel)));
@@ -93,9 +92,9 @@ final class ReplicationCopier {
         for (ClusterNode node : shown.topology().nodes()) {
             Host host = shown.hosts().stream()
                     .filter(status -> status.nodes().contains(node.id()))
-                    .map(HostStatus::host)
+                    .map(status -> TwinAddresses.of(shown, status))
                     .findFirst()
-                    .orElseGet(() -> hostOf(node.address()));
+                    .orElseGet(() -> TwinAddresses.hostAt(shown, node.address()));
             found.put(node.address().hostAndPort(), new Original(node.id(), node.address(), node.masterId(), host));
         }
         for (String name : reports.masterNames()) {
@@ -104,7 +103,8 @@ final class ReplicationCopier {
             for (NodeAddress server : master.servers()) {
                 Optional<NodeId> followed = Optional.of(first).filter(id -> !id.equals(AddressId.of(server)));
                 found.putIfAbsent(
-                        server.hostAndPort(), new Original(AddressId.of(server), server, followed, hostOf(server)));
+                        server.hostAndPort(),
+                        new Original(AddressId.of(server), server, followed, TwinAddresses.hostAt(shown, server)));
             }
         }
         return List.copyOf(found.values());
@@ -112,14 +112,6 @@ final class ReplicationCopier {
 
     private MasterReport leading(String name) {
         return reports.leading(name).orElseThrow().master();
-    }
-
-    private Host hostOf(NodeAddress address) {
-        return shown.hosts().stream()
-                .map(HostStatus::host)
-                .filter(host -> host.address().equals(address.host()))
-                .findFirst()
-                .orElseGet(() -> new Host(address.host(), address.host()));
     }
 
     private Places at(Host host) {

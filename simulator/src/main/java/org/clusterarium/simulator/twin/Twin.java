@@ -116,13 +116,13 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         List<Member> members = new ArrayList<>();
         Map<NodeId, ClusterNode> nodes = topology.byId();
         for (HostStatus host : shown.hosts()) {
-            Places places = new Places(host.host());
+            Places places = new Places(TwinAddresses.of(shown, host));
             List<ClusterNode> there = host.nodes().stream()
                     .flatMap(id -> Optional.ofNullable(nodes.get(id)).stream())
                     .filter(ClusterNode::isMember)
                     .toList();
             if (!there.isEmpty()) {
-                hosts.add(host.host());
+                hosts.add(places.host());
                 for (ClusterNode node : there) {
                     NodeAddress address = places.next(node.address().port());
                     members.add(member(node, nodes.keySet(), host.host().name(), address, shown));

@@ -173,12 +173,9 @@ final class VirtualWatch {
     }
 
     private Surroundings surroundings() {
-        Map<NodeId, Surroundings.NodeProcess> states = new LinkedHashMap<>();
-        run.processes().stream()
-                .flatMap(VirtualWatch::describe)
-                .forEach(node -> states.put(
-                        node.id(), new Surroundings.NodeProcess(node.host(), node.state(), node.sinceMicros())));
-        return new Surroundings(run.hosts(), states, run.probe().report());
+        List<LabNode> processes =
+                run.processes().stream().flatMap(VirtualWatch::describe).toList();
+        return Surroundings.ofLab(run.hosts(), processes, run.probe().report());
     }
 
     /** Simulated nodes are where they say, and answer what their own core makes of a question. */

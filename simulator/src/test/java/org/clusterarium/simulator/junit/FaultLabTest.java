@@ -39,6 +39,18 @@ class FaultLabTest {
     }
 
     @Nested
+    @Tag("slow")
+    class NetworkFaults {
+        @RegisterExtension
+        static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT.withFaults(TestedFault.MASTER_CUT_OFF));
+
+        @Test
+        void theApplicationStillReachesAMasterThatIsCutOff() throws IOException {
+            compare(LAB);
+        }
+    }
+
+    @Nested
     class WithLimits {
         @RegisterExtension
         static final FaultLab LAB = new FaultLab(LabTestOptions.DEFAULT.withFaults(TestedFault.FULL_MEMORY));
@@ -125,7 +137,8 @@ class FaultLabTest {
         }
         NodeReply reply = call(node, command);
         if (reply instanceof NodeReply.Failure failure && failure.message().startsWith("MOVED")) {
-            return call(NodeAddress.of(failure.message().split("[ :]")[2], node.port()), command);
+            String[] words = failure.message().split("[ :]");
+            return call(NodeAddress.of(words[2], Integer.parseInt(words[3])), command);
         }
         return reply;
     }

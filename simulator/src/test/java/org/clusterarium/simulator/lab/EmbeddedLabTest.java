@@ -175,7 +175,7 @@ class EmbeddedLabTest {
             int port = lab.seeds().getFirst().port();
             assertThatThrownBy(() -> EmbeddedLab.start(new LabOptions(3, 3, 1, port, 800)))
                     .isInstanceOf(LabStartException.class)
-                    .hasMessageContaining("127.0.0.11:" + port + " is in use")
+                    .hasMessageContaining(lab.seeds().getFirst().hostAndPort() + " is in use")
                     .hasMessageContaining("--base-port");
             assertThat(folders()).isEqualTo(before);
             assertThat(lab.nodes()).allMatch(node -> node.state() == ProcessState.RUNNING);

@@ -28,6 +28,18 @@ class LabAddressesTest {
         assertThat(shared.nodes().stream().map(Candidate::host).distinct()).hasSize(5);
     }
 
+    /** On macOS and Windows, binding such a port may succeed. */
+    @Test
+    void aListenerForAllAddressesIsFoundByConnecting() throws IOException {
+        int port;
+        try (ServerSocket other = new ServerSocket(0)) {
+            port = other.getLocalPort();
+            assertThat(LabPorts.accepts("127.0.0.1", port)).isTrue();
+            assertThat(LabPorts.isFree("127.0.0.1", port)).isFalse();
+        }
+        assertThat(LabPorts.accepts("127.0.0.1", port)).isFalse();
+    }
+
     @Test
     void aPortInUseIsNamedTogetherWithAWayOut() throws IOException, LabStartException {
         InetAddress first = InetAddress.getByName(LabAddresses.choose(new LabOptions(1, 3, 0, 0, 5000))

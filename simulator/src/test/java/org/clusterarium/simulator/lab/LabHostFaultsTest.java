@@ -161,13 +161,19 @@ class LabHostFaultsTest {
         try (EmbeddedLab lab = EmbeddedLab.start(CLUSTER)) {
             NodeAddress master = master(lab, "host01");
             String key = ownKey(master);
+            int place = lab.seeds().indexOf(master);
             assertThatThrownBy(() -> inject(lab, new Fault.MoveHost("host01"))).hasMessageContaining("still runs");
             inject(lab, new Fault.KillHost("host01"));
             inject(lab, new Fault.MoveHost("host01"));
             inject(lab, new Fault.BootHost("host01"));
 
-            assertThat(lab.hosts().getFirst().address()).isEqualTo("127.0.0.14");
-            NodeAddress moved = NodeAddress.of("127.0.0.14", master.port());
+            NodeAddress moved = lab.seeds().get(place);
+            if (master.host().equals("127.0.0.1")) {
+                assertThat(moved.host()).isEqualTo(master.host());
+                assertThat(moved.port()).isGreaterThanOrEqualTo(master.port() + CLUSTER.nodes());
+            } else {
+                assertThat(moved).isEqualTo(NodeAddress.of("127.0.0.14", master.port()));
+            }
             NodeAddress other = master(lab, "host02");
             await(
                     "its new address",
@@ -177,6 +183,25 @@ class LabHostFaultsTest {
                     "its keys",
                     () -> lab.seeds().stream()
                             .anyMatch(node -> call(node, "GET", key).equals("before")));
+        }
+    }
+
+    @Test
+    void aReplicaAndASentinelComeBackAtAnotherAddress() throws Exception {
+        try (EmbeddedLab lab = EmbeddedLab.start(WATCHED)) {
+            NodeAddress before = lab.sentinels().getLast().address();
+            inject(lab, new Fault.KillHost("host03"));
+            inject(lab, new Fault.MoveHost("host03"));
+            inject(lab, new Fault.BootHost("host03"));
+
+            NodeAddress replica = lab.seeds().getLast();
+            NodeAddress sentinel = lab.sentinels().getLast().address();
+            assertThat(sentinel).isNotEqualTo(before);
+            assertThat(call(sentinel, "INFO", "sentinel")).contains("name=mymaster");
+            await(
+                    "the replica at its new address",
+                    () -> call(lab.seeds().getFirst(), "INFO", "replication")
+                            .contains("ip=" + replica.host() + ",port=" + replica.port() + ",state=online"));
         }
     }
 }

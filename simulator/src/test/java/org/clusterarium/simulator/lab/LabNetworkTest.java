@@ -7,6 +7,7 @@ import static org.clusterarium.simulator.lab.LabCalls.call;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,15 +15,16 @@ import org.junit.jupiter.api.Test;
 /** What clients see when the network between the hosts of a lab fails. */
 @Tag("slow")
 class LabNetworkTest {
-    private static final String CUT_OFF = "127.0.0.11";
+    private static final String CUT_OFF = "host01";
 
     private static void inject(EmbeddedLab lab, Fault fault) throws Exception {
         lab.inject(fault).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     private static List<NodeAddress> nodes(EmbeddedLab lab, boolean cutOff) {
-        return lab.seeds().stream()
-                .filter(node -> node.host().equals(CUT_OFF) == cutOff)
+        return lab.nodes().stream()
+                .filter(node -> node.host().name().equals(CUT_OFF) == cutOff)
+                .map(LabNode::address)
                 .toList();
     }
 
@@ -59,6 +61,31 @@ class LabNetworkTest {
                             .allMatch(node -> call(node, "GET", key).startsWith("MOVED")));
             assertThat(nodes(lab, false))
                     .anyMatch(node -> call(node, "GET", key).equals("kept"));
+        }
+    }
+
+    @Test
+    void aMutedMasterIsReplaced() throws Exception {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 800))) {
+            String key = key(lab);
+            inject(lab, new Fault.Mute(List.of(CUT_OFF)));
+
+            await("a successor", () -> isAcknowledged(nodes(lab, false), key, "kept"));
+        }
+    }
+
+    @Test
+    void aHostThatBootsBehindACutStaysCutOff() throws Exception {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 800))) {
+            inject(lab, new Fault.KillHost(CUT_OFF));
+            inject(lab, new Fault.Partition(List.of(CUT_OFF)));
+            inject(lab, new Fault.BootHost(CUT_OFF));
+
+            NodeAddress booted = nodes(lab, true).getFirst();
+            await(
+                    "suspicion of the four nodes of the other hosts",
+                    () -> call(booted, "CLUSTER", "NODES").split("fail\\?").length == 5);
+            assertThat(call(booted, "INFO", "replication")).contains("connected_slaves:0");
         }
     }
 

@@ -1,5 +1,8 @@
 package org.clusterarium.testservers;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -13,5 +16,14 @@ public final class Needed {
             Assertions.fail(otherwise);
         }
         Assumptions.assumeTrue(there, otherwise);
+    }
+
+    /** Real servers on different hosts need further loopback addresses, which macOS lacks. */
+    public static void address(String ip) {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName(ip))) {
+            that(probe.isBound(), "This system cannot listen on " + ip);
+        } catch (IOException missing) {
+            that(false, "This system lacks the loopback address " + ip);
+        }
     }
 }

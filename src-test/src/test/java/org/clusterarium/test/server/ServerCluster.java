@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.testservers.Needed;
 
 /** Nodes of both kinds as processes, administrated with Debian's redis-cli only. */
 public final class ServerCluster implements AutoCloseable {
@@ -58,6 +59,7 @@ public final class ServerCluster implements AutoCloseable {
     public void startOn(String... addresses) throws IOException {
         nextPort = FreePorts.next(addresses.length + SPARE_PORTS);
         for (String address : addresses) {
+            Needed.address(address);
             String place = "bind 127.0.0.1 " + address + "\ncluster-announce-ip " + address + "\n";
             hosts.put(launch(REDIS_SERVER, directives + place), address);
         }

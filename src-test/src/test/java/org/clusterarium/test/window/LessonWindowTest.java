@@ -60,7 +60,7 @@ class LessonWindowTest {
                 return true;
             });
             window.press("lesson.one-command");
-            window.awaitText("lesson", "redis-cli -h 127.0.0.11 -p 70");
+            window.awaitText("lesson", "redis-cli -h 127.0.0.1");
             window.click("lesson-begin");
             window.awaitText("lesson", "cluster_state:fail");
             window.picture("lesson-servers");

@@ -3,6 +3,7 @@ package org.clusterarium.views.topology;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -19,9 +20,9 @@ enum SentinelMark {
     SILENT;
 
     /** The masters that the Sentinels on a host send clients to: two opinions are seen as two lines. */
-    static List<NodeId> watched(SentinelReports reports, String address, ClusterTopology topology) {
+    static List<NodeId> watched(SentinelReports reports, HostStatus host, ClusterTopology topology) {
         Set<String> masters = reports.all().stream()
-                .filter(one -> one.address().host().equals(address) && one.answers())
+                .filter(one -> host.has(one.address()) && one.answers())
                 .flatMap(one -> one.masters().stream())
                 .map(master -> master.instance().address().hostAndPort())
                 .collect(Collectors.toSet());
@@ -35,10 +36,9 @@ enum SentinelMark {
                 .toList();
     }
 
-    static SentinelMark of(SentinelReports reports, String address) {
-        List<SentinelReport> there = reports.all().stream()
-                .filter(one -> one.address().host().equals(address))
-                .toList();
+    static SentinelMark of(SentinelReports reports, HostStatus host) {
+        List<SentinelReport> there =
+                reports.all().stream().filter(one -> host.has(one.address())).toList();
         if (there.isEmpty()) {
             return NONE;
         }

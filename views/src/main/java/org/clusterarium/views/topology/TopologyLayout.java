@@ -91,9 +91,8 @@ public record TopologyLayout(
         for (int i = 0; i < hosts.size(); i++) {
             RackShape rack = new RackShape(
                     hosts.get(i),
-                    SentinelMark.of(snapshot.sentinels(), hosts.get(i).host().address()),
-                    SentinelMark.watched(
-                            snapshot.sentinels(), hosts.get(i).host().address(), snapshot.topology()),
+                    SentinelMark.of(snapshot.sentinels(), hosts.get(i)),
+                    SentinelMark.watched(snapshot.sentinels(), hosts.get(i), snapshot.topology()),
                     PADDING + frame.racks().x(i),
                     PADDING + frame.racks().y(i),
                     frame.racks().cellWidth(),

@@ -66,16 +66,15 @@ final class ReplicationOutlook implements OutageForecaster {
 
     /** What the Sentinels that live on will say. */
     private SentinelReports left(Set<NodeId> dying, Set<String> hosts) {
-        Set<String> addresses = seen.hosts().stream()
-                .map(HostStatus::host)
-                .filter(host -> hosts.contains(host.name()))
-                .map(host -> host.address())
-                .collect(Collectors.toSet());
+        List<HostStatus> dead = seen.hosts().stream()
+                .filter(host -> hosts.contains(host.host().name()))
+                .toList();
         Set<String> servers = seen.topology().nodes().stream()
                 .filter(node -> dying.contains(node.id()))
                 .map(node -> node.address().hostAndPort())
                 .collect(Collectors.toSet());
         return seen.sentinels()
-                .after(address -> addresses.contains(address.host()) || servers.contains(address.hostAndPort()));
+                .after(address ->
+                        dead.stream().anyMatch(host -> host.has(address)) || servers.contains(address.hostAndPort()));
     }
 }

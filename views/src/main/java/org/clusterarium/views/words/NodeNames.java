@@ -83,12 +83,7 @@ public final class NodeNames {
     }
 
     private static String hostName(DeploymentSnapshot snapshot, NodeAddress address) {
-        return snapshot.hosts().stream()
-                .map(HostStatus::host)
-                .filter(host -> host.address().equals(address.host()))
-                .map(Host::name)
-                .findFirst()
-                .orElse(address.host());
+        return snapshot.hostAt(address).map(Host::name).orElse(address.host());
     }
 
     /** The name that a node will have on a host. */

@@ -1,8 +1,6 @@
 package org.clusterarium.app.servers.lab;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +30,6 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -101,7 +98,7 @@ public final class LabSession implements AutoCloseable {
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
                 SecretSupplier.NONE,
-                new LabGuide(lab::nodes, lab.folder(), this::refresh, this::watched),
+                new LabGuide(lab::nodes, lab::sentinels, lab.folder(), this::refresh, this::watched),
                 lab::nowMicros)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
@@ -199,12 +196,9 @@ public final class LabSession implements AutoCloseable {
     }
 
     private Surroundings surroundings() {
-        Map<NodeId, Surroundings.NodeProcess> processes = new LinkedHashMap<>();
-        for (LabNode node :
-                Stream.concat(lab.nodes().stream(), lab.sentinels().stream()).toList()) {
-            processes.put(node.id(), new Surroundings.NodeProcess(node.host(), node.state(), node.sinceMicros()));
-        }
-        return new Surroundings(lab.hosts(), processes, probe.report());
+        List<LabNode> processes =
+                Stream.concat(lab.nodes().stream(), lab.sentinels().stream()).toList();
+        return Surroundings.ofLab(lab.hosts(), processes, probe.report());
     }
 
     /** The port of the lab. Each fault causes a poll at once. */

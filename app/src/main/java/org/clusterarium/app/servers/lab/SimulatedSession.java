@@ -3,6 +3,7 @@ package org.clusterarium.app.servers.lab;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -182,7 +183,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 new SimulatedGateway(lab.gateway(), lab.onlooker()),
                 SecretSupplier.NONE,
                 new LabGuide(
-                        lab::nodes, folder, lab::refresh, () -> lab.latest().sentinels()),
+                        lab::nodes,
+                        List::of,
+                        folder,
+                        lab::refresh,
+                        () -> lab.latest().sentinels()),
                 lab::nowMicros));
         SlotRounds slots = new SlotRounds(
                 lab.onlooker(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);

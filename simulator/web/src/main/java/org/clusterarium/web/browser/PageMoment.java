@@ -120,9 +120,7 @@ final class PageMoment {
     }
 
     private boolean hasSentinel(HostStatus host) {
-        return snapshot.sentinels().all().stream()
-                .anyMatch(
-                        sentinel -> sentinel.address().host().equals(host.host().address()));
+        return snapshot.sentinels().all().stream().anyMatch(sentinel -> host.has(sentinel.address()));
     }
 
     private void write(JsonText json, ClusterNode node, NodeNames names) {

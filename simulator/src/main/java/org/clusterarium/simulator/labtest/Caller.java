@@ -1,0 +1,104 @@
+package org.clusterarium.simulator.labtest;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out who has opened a connection to the relay: a server, a Sentinel or the application. All of them may have the same IP address, so it reads the first bytes.
+ *
+ * <p>A message of the cluster bus begins with the id of its sender. Replicas and Sentinels log in with their {@link #signature}: the default user accepts any password.
+ */
+final class Caller {
+    /** The id of the sender ends here in a message of the cluster bus. The ids of other nodes come later. */
+    private static final int BUS_SENDER_END = 80;
+    /** Enough for PING and AUTH. */
+    private static final int MAX_OPENING = 128;
+
+    private static final String PING = "*1\r\n$4\r\nPING\r\n";
+
+    private final List<Server> servers;
+    private final Map<Server, Caller> handshakes;
+    private final Server target;
+    private final boolean isBus;
+    private volatile String opening = "";
+    private volatile @Nullable Server server;
+
+    /**
+     * @param servers all servers and Sentinels
+     * @param handshakes the connection that was taken for each replica's, until it has logged in; shared by all callers
+     * @param isBus whether the connection leads to the target's bus port
+     */
+    Caller(List<Server> servers, Map<Server, Caller> handshakes, Server target, boolean isBus) {
+        this.servers = servers;
+        this.handshakes = handshakes;
+        this.target = target;
+        this.isBus = isBus;
+    }
+
+    /** The password with which the server at this address logs in to others. It is no secret. */
+    static String signature(NodeAddress announced) {
+        return "lab-" + announced.hostAndPort() + "-calls";
+    }
+
+    /** The server or Sentinel that has called; null for the application, and before the first bytes. */
+    @Nullable
+    Server server() {
+        return server;
+    }
+
+    boolean hasSpoken() {
+        return !opening.isEmpty();
+    }
+
+    boolean isApplication() {
+        return !isBus && server == null;
+    }
+
+    /** Takes the next bytes that the caller has sent. One thread calls it. */
+    void sent(byte[] bytes, int length) {
+        int wanted = Math.min(length, (isBus ? BUS_SENDER_END : MAX_OPENING) - opening.length());
+        if (wanted <= 0) {
+            return;
+        }
+        opening = opening + new String(bytes, 0, wanted, StandardCharsets.ISO_8859_1);
+        endHandshake();
+        server = (opening.equals(PING) ? replicaInHandshake() : signer()).orElse(null);
+    }
+
+    /** The connection has ended, or has gone on after its PING. */
+    void endHandshake() {
+        handshakes.values().remove(this);
+    }
+
+    private Optional<Server> signer() {
+        return servers.stream()
+                .filter(one -> {
+                    String name = isBus ? one.nodeId() : signature(one.announced());
+                    return name != null && opening.contains(name);
+                })
+                .findFirst();
+    }
+
+    /** A replica sends PING before it logs in, and so may the application. The replica waits for the answer, and says so. Its next command settles the question. */
+    private Optional<Server> replicaInHandshake() {
+        return servers.stream()
+                .filter(one -> one.state() == Server.State.RUNNING && !one.equals(target))
+                .filter(one -> waitsForTarget(one.ask("ROLE").items()))
+                .filter(one -> handshakes.putIfAbsent(one, this) == null)
+                .findFirst();
+    }
+
+    /** @param role {@code slave}, the master's host and port, the state of the link, and the offset */
+    private boolean waitsForTarget(List<NodeReply> role) {
+        return role.size() == 5
+                && role.get(1).exact().equals(target.announced().host())
+                && role.get(2) instanceof NodeReply.Whole port
+                && port.value() == target.announced().port()
+                && role.get(3).exact().equals("handshake");
+    }
+}
