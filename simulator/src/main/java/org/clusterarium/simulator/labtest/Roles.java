@@ -120,7 +120,8 @@ record Roles(Testbed bed, String masterName) {
                         sentinel(adviser, "SENTINELS").items())
                 .flatMap(List::stream)
                 .map(NodeReply::fields)
-                .filter(fields -> field(fields, "flags").matches("master|slave|sentinel")
+                // Sentinels of Valkey 9 keep master_down long after a failover
+                .filter(fields -> field(fields, "flags").matches("master|slave|sentinel(,master_down)?")
                         && !field(fields, "master-link-status").equals("err"))
                 .count();
         return healthy == bed.all().size() - 1;
