@@ -28,7 +28,8 @@ public final class FreePorts {
                 start(wanted, options -> LabSession.start(name, options, Optional.of(OperationService::onLab)));
         int port = session.addresses().getFirst().port();
         if (isElsewhere(wanted, port)) {
-            elsewhere.accept(port);
+            // an earlier notice would be gone before the user sees the lab
+            session.cluster().onceSeen(() -> elsewhere.accept(port));
         }
         return session;
     }

@@ -42,6 +42,7 @@ class LabOnOtherPortsTest {
         AtomicInteger told = new AtomicInteger();
         try (var _ = new TakenPorts(options);
                 LabSession lab = FreePorts.start("test", options, told::set)) {
+            Eventually.isTrue("the other port is told", () -> told.get() != 0);
             assertThat(told.get()).isEqualTo(lab.addresses().getFirst().port()).isNotEqualTo(options.basePort());
             ClusterSession cluster = lab.cluster();
             Eventually.isTrue("the lab is whole", () -> Completeness.isWhole(cluster.latest()));
