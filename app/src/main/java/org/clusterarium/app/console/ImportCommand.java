@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import org.clusterarium.app.servers.survey.KeyFormats;
+import org.clusterarium.app.servers.survey.KeyFormat;
 import org.clusterarium.app.servers.survey.OutsideServer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.NodeObservation;
@@ -80,7 +80,7 @@ final class ImportCommand extends OperationCommand.Throttled {
                 .filter(answer -> answer.self().filter(ClusterNode::isMaster).isPresent())
                 .map(NodeObservation::address)
                 .toList();
-        KeyFormats.require(cluster.connection().gateway().watcher(), source, masters);
+        KeyFormat.require(cluster.connection().gateway().watcher(), source, masters);
         SortedMap<Integer, Integer> databases = ImportPlanner.databases(
                 filled.keySet(),
                 chosen,

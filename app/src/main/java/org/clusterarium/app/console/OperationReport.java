@@ -35,6 +35,7 @@ final class OperationReport implements OperationListener {
     private static final long TELL_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long TELL_NEWS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int BAR = 30;
+    private static final int MAX_DOUBTS = 5;
     private static final int MOST_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -188,7 +189,7 @@ final class OperationReport implements OperationListener {
         if (console.json()) {
             console.tell(() -> document(state, journal, seconds), () -> {});
         } else {
-            String mark = phase == OperationPhase.DONE ? "[OK]" : "[STOPPED]";
+            String mark = state.isVerified() ? "[OK]" : phase == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
             boolean moves = !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
@@ -198,6 +199,10 @@ final class OperationReport implements OperationListener {
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
             console.printf("%s %s in %.2f s.%n", mark, what, seconds);
+            if (phase == OperationPhase.DONE) {
+                texts(state.doubts()).stream().limit(MAX_DOUBTS).forEach(doubt -> console.println("Not verified: " + doubt + "."));
+                texts(state.checks()).forEach(check -> console.println("Checked: " + check + "."));
+            }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
                 console.println("[ERR] Step " + (step.number() + 1) + ": "
                         + names.in(reason(state, step).text()));
@@ -214,6 +219,10 @@ final class OperationReport implements OperationListener {
         }
 
         return phase == OperationPhase.DONE ? 0 : 1;
+    }
+
+    private List<String> texts(List<Reason> reasons) {
+        return reasons.stream().map(reason -> names.in(reason.text())).toList();
     }
 
     /** The ways out, each once. */
@@ -295,6 +304,9 @@ final class OperationReport implements OperationListener {
         }
         return new Document(
                 state.phase() == OperationPhase.DONE,
+                state.isVerified(),
+                texts(state.checks()),
+                texts(state.doubts()),
                 state.phase(),
                 slots,
                 keys,
@@ -306,6 +318,9 @@ final class OperationReport implements OperationListener {
 
     record Document(
             boolean ok,
+            boolean verified,
+            List<String> checks,
+            List<String> doubts,
             OperationPhase phase,
             int slots,
             long keys,

@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation;
 
+import org.clusterarium.model.plan.Plan.PlanKind;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.app.servers.survey.KeyFormats;
+import org.clusterarium.app.servers.survey.KeyFormat;
 import org.clusterarium.app.servers.survey.MasterProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -41,7 +42,7 @@ import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What the servers can do that take part in moves of slots: found out by asking them. Their versions count only for what cannot be asked: faults
- * ({@link org.clusterarium.model.parse.KnownDefect}) and formats ({@link RdbVersions}).
+ * ({@link org.clusterarium.model.parse.KnownDefect}), and the formats of servers before 7.0.
  */
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
@@ -139,6 +140,10 @@ public final class ServerCapabilities {
                         asked.unreadable.put(target, failedImports(context.gateway(), addresses.addressOf(target))));
         steps.forEach(step -> asked.requireWay(context, step, addresses, now));
         routes.forEach(asked::requireKeys);
+        // a repair or a roll-back must be able to close slots, whatever the replicas are
+        if (plan.kind() != PlanKind.FIX && plan.kind() != PlanKind.UNDO) {
+            asked.requireReplicasRead(context.gateway(), routes, now);
+        }
         copies.forEach(asked::requireDatabases);
         copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
         relays.entrySet()
@@ -176,7 +181,7 @@ public final class ServerCapabilities {
             requireWrites(moved.source(), moved.owner());
         } else if (step instanceof PlanStep.ImportKeys keys) {
             List<NodeAddress> masters = masters(addresses, now);
-            KeyFormats.require(context.gateway(), keys.source(), masters);
+            KeyFormat.require(context.gateway(), keys.source(), masters);
             masters.forEach(master -> ports.between(keys.source(), master));
         }
     }
@@ -288,20 +293,44 @@ public final class ServerCapabilities {
         }
     }
 
-    /** Servers whose version is not known are trusted: they say themselves what they cannot read. */
     private void requireFormat(PlanObstacle obstacle, Way way, BiPredicate<RdbVersions, RdbVersions> reads) {
-        ServerFeatures source = of(way.source());
-        ServerFeatures target = of(way.target());
-        Optional<RdbVersions> written = source.version().flatMap(RdbVersions::of);
-        Optional<RdbVersions> read = target.version().flatMap(RdbVersions::of);
-        if (written.isPresent() && read.isPresent() && !reads.test(read.get(), written.get())) {
-            throw new RefusedException(
-                    obstacle,
-                    way.source(),
-                    source.version().orElseThrow(),
-                    way.target(),
-                    target.version().orElseThrow());
+        KeyFormat source = format(way.source());
+        KeyFormat target = format(way.target());
+        if (target.cannotRead(source, reads)) {
+            throw new RefusedException(obstacle, way.source(), source.name(), way.target(), target.name());
         }
+    }
+
+    /** A target passes keys on as it gets them. A replica that cannot read them drops them, and keeps its link up. */
+    private void requireReplicasRead(ClusterGateway gateway, Set<Way> routes, ClusterTopology now) {
+        Map<NodeAddress, KeyFormat> formats = KeyFormat.ask(
+                gateway,
+                routes.stream()
+                        .flatMap(way -> linkedReplicas(way, now))
+                        .map(ClusterNode::address)
+                        .distinct()
+                        .toList());
+        for (Way way : routes) {
+            KeyFormat source = format(way.source());
+            linkedReplicas(way, now).forEach(replica -> {
+                KeyFormat own = formats.getOrDefault(replica.address(), KeyFormat.UNKNOWN);
+                if (own.cannotRead(source, RdbVersions::takesKeysOf)) {
+                    throw new RefusedException(
+                            PlanObstacle.REPLICA_TOO_OLD, way.source(), source.name(), replica.id(), own.name());
+                }
+            });
+        }
+    }
+
+    /** Of the target, if keys will arrive there. */
+    private Stream<ClusterNode> linkedReplicas(Way way, ClusterTopology now) {
+        return now.replicasOf(way.target()).stream()
+                .filter(replica -> replica.isUsable() && of(way.source()).keys() > 0);
+    }
+
+    /** The format in which the node sends keys. */
+    public KeyFormat format(NodeId node) {
+        return of(node).format();
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation;
 
+import org.clusterarium.app.servers.survey.KeyFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ import org.clusterarium.model.preview.MoveRates;
  * @param refusals why it refuses writes, if it does
  */
 public record ServerFeatures(
-        Optional<ReportedVersion> version,
+        KeyFormat format,
         Set<String> migrations,
         Map<String, String> functions,
         int databases,
@@ -52,7 +53,7 @@ public record ServerFeatures(
 
     /** Of a server that may not tell, or was not asked. */
     static final ServerFeatures SILENT = new ServerFeatures(
-            Optional.empty(), Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
+            KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 
     /** To be sent together; {@link #of} takes the replies. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
@@ -63,7 +64,8 @@ public record ServerFeatures(
                             NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
                             NodeCommand.of("CONFIG", "GET", "databases"),
                             NodeCommand.of("INFO", "commandstats"),
-                            LIBRARIES),
+                            LIBRARIES,
+                            KeyFormat.QUESTION),
                     WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
             .toList();
 
@@ -89,7 +91,7 @@ public record ServerFeatures(
                 || used.text("cmdstat_msetex").isPresent()
                         && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
         return new ServerFeatures(
-                version,
+                KeyFormat.of(info, replies.get(7)),
                 mixes || loses ? Set.of() : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
                 databases,
@@ -105,6 +107,10 @@ public record ServerFeatures(
                 WriteCheck.refusals(
                         NodeFacts.of(NodeInfo.of(info), false),
                         ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
+    }
+
+    Optional<ReportedVersion> version() {
+        return format.version();
     }
 
     /** The code of each function library by its name; none from servers before 7.0. */

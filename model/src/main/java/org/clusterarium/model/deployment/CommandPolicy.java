@@ -130,27 +130,18 @@ public final class CommandPolicy {
      * keys of a backup. They choose the database of a connection that others use too. They copy keys, and delete one of two copies. They read values to find
      * out which of two keys of one name is the copy.
      */
-    private static final Map<String, Set<String>> STEPS = Map.of(
-            "MSET",
-            ANY,
-            "CLUSTER",
-            Set.of("RESET"),
-            "FUNCTION",
-            Set.of("LOAD"),
-            "CLIENT",
-            Set.of("KILL", "PAUSE", "UNPAUSE"),
-            "DEL",
-            ANY,
-            "DUMP",
-            ANY,
-            "FLUSHALL",
-            ANY,
-            "RESTORE-ASKING",
-            ANY,
-            "SELECT",
-            ANY,
-            "SHUTDOWN",
-            ANY);
+    private static final Map<String, Set<String>> STEPS = Map.ofEntries(
+            Map.entry("MSET", ANY),
+            Map.entry("CLUSTER", Set.of("RESET")),
+            Map.entry("FUNCTION", Set.of("LOAD")),
+            Map.entry("CLIENT", Set.of("KILL", "PAUSE", "UNPAUSE")),
+            Map.entry("DEL", ANY),
+            Map.entry("DUMP", ANY),
+            Map.entry("FLUSHALL", ANY),
+            Map.entry("RESTORE", ANY),
+            Map.entry("RESTORE-ASKING", ANY),
+            Map.entry("SELECT", ANY),
+            Map.entry("SHUTDOWN", ANY));
 
     /** What reads a little of a key, or prepares for it. */
     private static final Set<String> VALUES = Set.of(
@@ -192,7 +183,7 @@ public final class CommandPolicy {
             "ZREM");
 
     /** Questions whose answer grows with what clients do. */
-    private static final Set<String> GROWING = Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST");
+    private static final Set<String> GROWING = Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
 
     private CommandPolicy() {}
 

@@ -38,6 +38,10 @@ public sealed interface OperationEvent {
     record Noted(NodeId node, boolean returned, String runId, String version, long keys, String settings)
             implements OperationEvent {}
 
+    /** The servers were asked for the result of a step, or of the part of it that was carried out. */
+    @WireName("Verified")
+    record Verified(int step, Verification result) implements OperationEvent {}
+
     /** A step is complete. */
     @WireName("Done")
     record Done(int step) implements OperationEvent {}

@@ -1,5 +1,7 @@
 package org.clusterarium.model.operation;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,13 +96,42 @@ public final class OperationState {
         return status(step) == StepStatus.FAILED
                 && reason(step)
                         .filter(reason -> reason.what() == PlanObstacle.SENTINEL_REFUSES
-                                || reason.what() == PlanObstacle.KEYS_ONLY_THERE)
+                                || reason.what() == PlanObstacle.KEYS_ONLY_THERE
+                                || reason.what() == PlanObstacle.PROBE_REFUSED)
                         .isPresent();
     }
 
     /** What was noted of servers that were handed over, in order. */
     public List<OperationEvent.Noted> notes() {
         return remembered(OperationEvent.Noted.class).toList();
+    }
+
+    /** What was checked on the servers and found right, each kind once. */
+    public List<Reason> checks() {
+        return Verification.checks(remembered(OperationEvent.Verified.class)
+                .map(OperationEvent.Verified::result)
+                .toList());
+    }
+
+    /** Why the result of the steps that are done is not verified; empty if it is. */
+    public List<Reason> doubts() {
+        Set<Integer> looked = remembered(OperationEvent.Verified.class)
+                .map(OperationEvent.Verified::step)
+                .collect(Collectors.toSet());
+        Stream<Reason> unchecked = steps(StepStatus.DONE).stream()
+                .filter(step -> !looked.contains(step.number()))
+                .limit(1)
+                .map(step -> Reason.of(PlanObstacle.NOT_CHECKED, step.number() + 1));
+        Stream<Reason> doubted = remembered(OperationEvent.Verified.class)
+                .map(OperationEvent.Verified::result)
+                .filter(result -> result.outcome() != Verification.Outcome.PASSED)
+                .map(Verification::what);
+        return Stream.concat(doubted, unchecked).distinct().toList();
+    }
+
+    /** Whether all steps are done, and the servers have shown the result of each. */
+    public boolean isVerified() {
+        return phase() == OperationPhase.DONE && doubts().isEmpty();
     }
 
     /** As it was chosen last. */
@@ -212,6 +243,7 @@ public final class OperationState {
             case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);
             case OperationEvent.Stopped stopped -> step(stopped.step(), StepStatus.PENDING, true, then);
             case OperationEvent.Failed failed -> {

@@ -225,11 +225,12 @@ public final class RecoveryAdvisor {
         }
     }
 
-    /** Then what is half moved cannot be completed before it goes back. */
+    /** Whether the target is full, refuses writes, or cannot read the keys. Then what is half moved cannot be completed before it goes back. */
     private boolean takesNoKeys(OperationStep step) {
         return state.reason(step.number())
-                .map(Remedy::of)
-                .filter(remedy -> remedy == Remedy.MORE_MEMORY || remedy == Remedy.WRITES)
+                .filter(reason -> Remedy.of(reason) == Remedy.MORE_MEMORY
+                        || Remedy.of(reason) == Remedy.WRITES
+                        || reason.text().contains("DUMP payload version"))
                 .isPresent();
     }
 

@@ -106,13 +106,8 @@ public record RestartCheck(List<Noted> notes, String version) {
         Map<NodeId, Noted> latest = new LinkedHashMap<>();
         notes.forEach(note -> latest.put(note.node(), note));
         latest.remove(now.node());
-        Optional<ReportedVersion> own = ReportedVersion.named(now.version());
         return latest.values().stream()
-                .filter(other -> own.flatMap(RdbVersions::of)
-                        .flatMap(read -> ReportedVersion.named(other.version())
-                                .flatMap(RdbVersions::of)
-                                .filter(written -> !read.canFollow(written)))
-                        .isPresent())
+                .filter(other -> RdbVersions.excludes(now.version(), other.version(), RdbVersions::canFollow))
                 .limit(1)
                 .map(other ->
                         Reason.of(PlanObstacle.DATA_TOO_NEW, other.node(), other.version(), now.node(), now.version()))

@@ -1,5 +1,6 @@
 package org.clusterarium.model.parse;
 
+import java.util.function.BiPredicate;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -83,8 +84,9 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         public static final int SHARED = 11;
 
         private static final int FIRST_OF_VALKEY = 80;
+        private static final int DUMP_FOOTER_BYTES = 10;
 
-        /** Of a server; empty for versions that are newer than this table. Those are asked by trying. */
+        /** Of a server; empty for versions that are not in this table. Prefer {@link #ofDump} where the server can be asked. */
         public static Optional<RdbVersions> of(ReportedVersion server) {
             return switch (server.product()) {
                 case REDIS -> ofRedis(server).map(version -> new RdbVersions(version, version, version));
@@ -93,9 +95,53 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
             };
         }
 
-        private static Optional<Integer> ofRedis(ReportedVersion server) {
-            if (server.isAtLeast(8, 7)) {
+        /**
+         * Of the server that has answered DUMP or FUNCTION DUMP with this payload: its last ten bytes are the version and a checksum.
+         *
+         * @return empty if it is too short
+         */
+        public static Optional<RdbVersions> ofDump(byte[] payload) {
+            int at = payload.length - DUMP_FOOTER_BYTES;
+            if (at < 0) {
                 return Optional.empty();
+            }
+            int version = Byte.toUnsignedInt(payload[at]) | Byte.toUnsignedInt(payload[at + 1]) << Byte.SIZE;
+            int common = version >= FIRST_OF_VALKEY ? SHARED : version;
+            return Optional.of(new RdbVersions(version, common, common));
+        }
+
+        /**
+         * Whether one server reads what another one writes, judged by their versions alone. A version that is not in the table proves nothing: only the same
+         * product reads it, in the same or a later release. A later release still reads what all products share.
+         *
+         * @param reads compares two formats that are known: the reader's, then the writer's
+         */
+        public static boolean proves(
+                ReportedVersion reader, ReportedVersion writer, BiPredicate<RdbVersions, RdbVersions> reads) {
+            Optional<RdbVersions> read = of(reader);
+            Optional<RdbVersions> written = of(writer);
+            if (read.isPresent() && written.isPresent()) {
+                return reads.test(read.get(), written.get());
+            } else if (reader.product() == writer.product()) {
+                return reader.isAtLeast(writer.major(), writer.minor());
+            }
+            return reader.isAtLeast(8, 0)
+                    && written.filter(known -> known.written <= SHARED).isPresent();
+        }
+
+        /** The opposite of {@link #proves}, for texts such as {@code redis 7.0.15}; false if one of the servers has not told its version. */
+        public static boolean excludes(String reader, String writer, BiPredicate<RdbVersions, RdbVersions> reads) {
+            return named(reader)
+                    .flatMap(own -> named(writer).filter(other -> !proves(own, other, reads)))
+                    .isPresent();
+        }
+
+        private static Optional<Integer> ofRedis(ReportedVersion server) {
+            if (server.isAtLeast(8, 9)) {
+                return Optional.empty();
+            }
+            if (server.isAtLeast(8, 7)) {
+                return Optional.of(14);
             }
             if (server.isAtLeast(8, 6)) {
                 return Optional.of(13);
@@ -109,11 +155,11 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
             if (server.isAtLeast(7, 0)) {
                 return Optional.of(10);
             }
-            return server.isAtLeast(5, 0) ? Optional.of(9) : Optional.empty();
+            return server.isAtLeast(4, 0) ? Optional.of(server.isAtLeast(5, 0) ? 9 : 8) : Optional.empty();
         }
 
         private static Optional<RdbVersions> ofValkey(ReportedVersion server) {
-            if (server.isAtLeast(10, 0)) {
+            if (server.isAtLeast(9, 2)) {
                 return Optional.empty();
             }
             return Optional.of(
@@ -131,25 +177,14 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         /**
-         * Whether this server follows the master only while no key there needs the newer format. Such a key is a hash with fields that expire, for example. From
-         * then on its copy is incomplete, and it never gets a whole one again, although {@code master_link_status} stays {@code up}.
-         */
-        public boolean followsForATime(RdbVersions master) {
-            return canFollow(master) && !reads(master.written);
-        }
-
-        /**
-         * Whether a replica can copy all data of a master, now and later. Unknown versions are trusted.
+         * Whether a replica can copy all data of a master, now and later; true if one of them has not told its version. A replica that reads only
+         * {@code sent} follows until a key needs the newer format, such as a hash with fields that expire. Then it misses keys, although its link stays up.
          *
          * @param replica its product and number, such as {@code redis 7.0.15}
          * @param master the same
          */
         public static boolean canCopy(String replica, String master) {
-            Optional<RdbVersions> read = ReportedVersion.named(replica).flatMap(RdbVersions::of);
-            Optional<RdbVersions> sent = ReportedVersion.named(master).flatMap(RdbVersions::of);
-            return read.isEmpty()
-                    || sent.isEmpty()
-                    || read.get().canFollow(sent.get()) && !read.get().followsForATime(sent.get());
+            return !excludes(replica, master, (read, sent) -> read.reads(sent.written));
         }
 
         /** Whether this server takes a value in that version of the format. */

@@ -152,17 +152,13 @@ final class SlotDamage {
         return facts.getOrDefault(node, NodeFacts.UNKNOWN).isFull();
     }
 
-    /** Whether the node can read the keys that the other one sends; servers of which that is not known are trusted. */
+    /** Whether the node can read the keys that the other one sends; true if one of them has not told its version. */
     boolean takesKeys(NodeId node, NodeId of) {
-        Optional<RdbVersions> sent = format(of);
-        return format(node)
-                .filter(own -> sent.isPresent() && !own.takesKeysOf(sent.get()))
-                .isEmpty();
+        return !RdbVersions.excludes(version(node), version(of), RdbVersions::takesKeysOf);
     }
 
-    private Optional<RdbVersions> format(NodeId node) {
-        return ReportedVersion.named(facts.getOrDefault(node, NodeFacts.UNKNOWN).version())
-                .flatMap(RdbVersions::of);
+    private String version(NodeId node) {
+        return facts.getOrDefault(node, NodeFacts.UNKNOWN).version();
     }
 
     /** The master who answers for the node: itself, or the one it follows since it was replaced; empty if that could not be asked. */

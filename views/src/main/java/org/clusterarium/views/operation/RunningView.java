@@ -1,5 +1,6 @@
 package org.clusterarium.views.operation;
 
+import org.clusterarium.model.operation.OperationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -107,12 +108,14 @@ final class RunningView extends VBox {
         Plan plan = operation.progress().state().operation().plan();
         OperationWords words = context.words(plan);
         OperationPhase now = operation.phase();
-        phase.setText(words.get("phase." + now.name().toLowerCase(Locale.ROOT)));
-        phase.setTone(tone(now));
+        boolean isInDoubt = now == OperationPhase.DONE && !operation.progress().state().isVerified();
+        Tone tone = isInDoubt ? Tone.WARN : tone(now);
+        phase.setText(words.get(isInDoubt ? "phase.unverified" : "phase." + now.name().toLowerCase(Locale.ROOT)));
+        phase.setTone(tone);
         title.setText(words.kind(plan));
         bar.setProgress(operation.fraction());
         bar.setAccessibleText(title.getText());
-        Pill.setTone(bar, tone(now));
+        Pill.setTone(bar, tone);
         figures.setWordings(figures(words, operation));
         Parts.show(pace, model.hasPace());
         pace.show(operation.progress().pace());
@@ -202,7 +205,9 @@ final class RunningView extends VBox {
         String problem = operation.progress().problem().map(words::failure).orElse("");
         List<Finding> keysLeft = model.keysLeft().get();
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
-        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft;
+        OperationState state = operation.progress().state();
+        boolean isDone = state.phase() == OperationPhase.DONE;
+        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone + (isDone ? state.operation().id() : "");
         if (wanted.equals(notes.getUserData())) {
             return;
         }
@@ -214,6 +219,9 @@ final class RunningView extends VBox {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", failed, words.get("running.failed.help")));
         } else if (interrupted) {
             shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
+        }
+        if (isDone) {
+            shown.add(verification(words, state));
         }
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
@@ -230,6 +238,14 @@ final class RunningView extends VBox {
         sentinel.ifPresent(free -> shown.add(handOver(
                 words.get("running.handOver.sentinel", free.hostAndPort()),
                 words.get("running.handOver.sentinel.help"))));
+    }
+
+    private HBox verification(OperationWords words, OperationState state) {
+        if (!state.isVerified()) {
+            return note(Tone.WARN, "mdi2a-alert", "", words.get("running.unverified", words.reason(state.doubts().getFirst())));
+        }
+        List<String> checks = state.checks().stream().map(words::reason).toList();
+        return note(Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", String.join("; ", checks)));
     }
 
     private HBox handOver(OperationWords words, PlanStep.HandOver free) {

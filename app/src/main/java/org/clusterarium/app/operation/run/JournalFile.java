@@ -149,7 +149,7 @@ public final class JournalFile implements AutoCloseable {
         owed.setLength(0);
     }
 
-    /** Has happened, but the disk is full: it is written with the next event. */
+    /** Keeps an event, to write it with the next one: the disk is full now, or the event can wait. */
     public void owe(OperationEvent event, long timeMillis) {
         owed.append(line(event, timeMillis));
     }

@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.run;
 
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.operation.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,6 +117,14 @@ public final class OperationRun implements AutoCloseable {
         JournalFile journal = JournalFile.reopen(path);
         try {
             OperationState state = JournalFile.read(path).state();
+            for (OperationStep step : state.steps(StepStatus.BEGUN)) {
+                if (step.move().isPresent()) {
+                    // names and numbers of its keys ended with the process
+                    OperationEvent doubt = new OperationEvent.Verified(step.number(), Verification.unverified(PlanObstacle.CHECK_INTERRUPTED));
+                    journal.owe(doubt, System.currentTimeMillis());
+                    state = state.after(doubt);
+                }
+            }
             if (!state.steps(StepStatus.BEGUN).isEmpty()) {
                 journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
                 state = state.after(new OperationEvent.Interrupted());

@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.run;
 
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.app.operation.verify.ServerReader;
+import org.clusterarium.app.operation.verify.ReadBack;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Map;
@@ -38,6 +42,8 @@ public final class OperationRunner {
     private final StepContext context;
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Map<Integer, Step> running = new TreeMap<>();
+
+    private final Map<Integer, ReadBack> readBacks = new TreeMap<>();
 
     private final int allSlots;
 
@@ -197,6 +203,8 @@ public final class OperationRunner {
                 if (todo.isPresent()) {
                     start(step.number(), todo.get());
                 } else {
+                    // the recovery has found its result in the views of the nodes
+                    verified(step.number(), Verification.passed(PlanObstacle.CHECKED_VIEWS));
                     note(new OperationEvent.Done(step.number()));
                     again = true;
                 }
@@ -208,6 +216,9 @@ public final class OperationRunner {
     private void start(int number, PlanStep planned) {
         context.follow(state, inbox::add);
         Step step = Step.of(context, planned);
+        if (!(planned instanceof PlanStep.MoveSlots)) {
+            readBacks.put(number, new ReadBack(new ServerReader(context.gateway(), context.routes()), context.now(), planned));
+        }
         step.begin();
         running.put(number, step);
     }
@@ -252,13 +263,27 @@ public final class OperationRunner {
         partly.merge(number, step.doneSlots(), Integer::sum);
         movedKeys += step.movedKeys();
         foundKeys += step.foundKeys();
-        if (step.isComplete()) {
+        step.verifications().forEach(result -> verified(number, result));
+        Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
+                .filter(any -> step.isComplete())
+                .map(check -> check.check(step.movedKeys()));
+        if (readBack.isPresent() && readBack.get().outcome() == Verification.Outcome.FAILED) {
+            note(new OperationEvent.Failed(number, readBack.get().what()));
+        } else if (step.isComplete()) {
+            readBack.ifPresent(result -> verified(number, result));
             note(new OperationEvent.Done(number));
         } else if (step.failure().isEmpty()) {
             note(new OperationEvent.Stopped(number));
         } else {
             note(new OperationEvent.Failed(number, step.failure().orElseThrow()));
         }
+    }
+
+    /** It goes to the disk together with the end of the step. */
+    private void verified(int number, Verification result) {
+        OperationEvent event = new OperationEvent.Verified(number, result);
+        journal.owe(event, System.currentTimeMillis());
+        state = state.after(event);
     }
 
     private void tell() {

@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.operation.Verification;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.OperationEvent;
@@ -15,9 +16,7 @@ public interface Step {
     /** Makes the step, and sends nothing yet. */
     static Step of(StepContext context, PlanStep planned) {
         return switch (planned) {
-            case PlanStep.MoveSlots step
-            when context.capabilities().driver(step.move()).isAtomic() -> new AtomicSlotMigrationStep(context, step);
-            case PlanStep.MoveSlots step -> new MigrateSlotsStep(context, step);
+            case PlanStep.MoveSlots step -> new VerifiedMoveStep(context, step);
             case PlanStep.Failover step when !context.isCluster() -> new PromoteStep(context, step);
             case PlanStep.AwaitAgreement step -> new AgreementStep(context);
             case PlanStep.Failover step -> new FailoverStep(context, step);
@@ -107,6 +106,11 @@ public interface Step {
 
     /** What it has found out since the last call, for the journal. */
     default List<OperationEvent.Noted> takeNotes() {
+        return List.of();
+    }
+
+    /** What a move of slots has checked, when it has ended. The runner checks the results of all other steps. */
+    default List<Verification> verifications() {
         return List.of();
     }
 

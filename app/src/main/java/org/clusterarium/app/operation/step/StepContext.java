@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.Plan.SlotMove;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +38,15 @@ public final class StepContext {
     private final NodeRoutes routes;
     private final Throttle throttle = new Throttle();
     private final Map<NodeId, MigrateQueue> queues = new TreeMap<>();
-    private Executor inbox = Runnable::run;
+    private final Map<List<NodeId>, VerifiedMoveStep.Route> moveRoutes = new HashMap<>();
+    private volatile Executor inbox = Runnable::run;
     private Optional<OperationState> state = Optional.empty();
 
     /** Masters that are only told of new owners and did not answer once. They learn by the bus, and are not waited for again. */
     final Set<NodeId> silent = new TreeSet<>();
+
+    /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
+    final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
 
     /** Newcomers that no node can have been told to forget. */
     final Set<NodeId> fresh = new TreeSet<>();
@@ -114,6 +121,10 @@ public final class StepContext {
 
     MigrateQueue queue(NodeId source) {
         return queues.computeIfAbsent(source, first -> new MigrateQueue(gateway(), routes, throttle, inbox));
+    }
+
+    VerifiedMoveStep.Route route(SlotMove move) {
+        return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
     }
 
     StepTime time() {

@@ -38,10 +38,15 @@ public final class DumpPayload {
 
     /** The payload of a string, not compressed. */
     public static byte[] ofText(byte[] text) {
+        return ofText(text, RdbFormat.VERSION_WRITTEN);
+    }
+
+    /** The payload of a string as a server with this version of the RDB format would dump it. Strings are the same in all versions. */
+    public static byte[] ofText(byte[] text, int version) {
         RdbOutput out = new RdbOutput();
         out.writeByte(RdbFormat.TYPE_STRING);
         out.writeBlob(text);
-        return footed(out, RdbFormat.VERSION_WRITTEN);
+        return footed(out, version);
     }
 
     /** What FUNCTION DUMP answers for the code of those libraries. */

@@ -1,0 +1,44 @@
+package org.clusterarium.model.parse;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Values of configuration options, as users write them and as CONFIG GET returns them. */
+public final class ConfigValue {
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})([kmg]?)(b?)");
+
+    private ConfigValue() {}
+
+    /**
+     * A size such as {@code 100}, {@code 1k} (1,000) or {@code 1kb} (1,024), as in redis.conf.
+     *
+     * @return bytes; empty if it is no size, or does not fit 63 bits
+     */
+    public static OptionalLong bytes(String text) {
+        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (!size.matches()) {
+            return OptionalLong.empty();
+        }
+        long unit = 1;
+        for (int power = size.group(2).isEmpty() ? 0 : "kmg".indexOf(size.group(2)) + 1; power > 0; power--) {
+            unit *= size.group(3).isEmpty() ? 1_000 : 1_024;
+        }
+        long number = Long.parseLong(size.group(1));
+        return number > Long.MAX_VALUE / unit ? OptionalLong.empty() : OptionalLong.of(number * unit);
+    }
+
+    /** Whether two values differ only in blanks and in the units of sizes, or in the case of a keyword such as {@code YES}. */
+    public static boolean areSame(String reported, String wanted) {
+        return words(reported).equals(words(wanted)) || words(reported).equals(words(wanted.toLowerCase(Locale.ROOT)));
+    }
+
+    private static List<String> words(String value) {
+        return Stream.of(value.strip().split("\\s+"))
+                .map(word -> bytes(word).isPresent() ? Long.toString(bytes(word).getAsLong()) : word)
+                .toList();
+    }
+}
