@@ -8,32 +8,30 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** {@code nodes.conf}: held under a lock as long as the node lives, replaced as a whole ({@code clusterLockConfig}, {@code clusterSaveConfig}). */
+/**
+ * {@code nodes.conf}: used by one node at a time, replaced as a whole ({@code clusterLockConfig}, {@code clusterSaveConfig}). The lock is on
+ * {@code nodes.conf.lock}, because Windows neither replaces an open file nor lets others read a locked one.
+ */
 final class ClusterConfigFile implements Closeable {
     /** So much the system puts into its cache in one piece: neither a killed process nor a reader leaves or sees a part of it. Bytes. */
     private static final int PAGE = 4096;
 
     private final Path file;
-    private FileChannel locked;
-    /** Which file the lock is on, null where the system does not tell. */
-    private @Nullable Object lockedKey;
+    private final FileChannel lock;
 
-    private ClusterConfigFile(Path file, FileChannel locked) throws IOException {
+    private ClusterConfigFile(Path file, FileChannel lock) {
         this.file = file;
-        this.locked = locked;
-        this.lockedKey = attributes().fileKey();
+        this.lock = lock;
     }
 
     /** @throws NodeStartException if another node uses the file, or it cannot be opened */
     static ClusterConfigFile open(Path file) throws NodeStartException {
         try {
-            FileChannel channel = openLocked(file);
+            FileChannel channel = openLocked(file.resolveSibling(file.getFileName() + ".lock"));
             if (channel == null) {
                 throw new NodeStartException("Sorry, the cluster configuration file " + file
                         + " is already used by a different Redis Cluster node. Please make sure that different nodes use"
@@ -47,7 +45,7 @@ final class ClusterConfigFile implements Closeable {
 
     private static @Nullable FileChannel openLocked(Path file) throws IOException {
         FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (channel.tryLock() != null) {
                 return channel;
@@ -60,21 +58,16 @@ final class ClusterConfigFile implements Closeable {
         return null;
     }
 
-    /** The content, null for a file that was just created. Read through the locked channel: closing another one would end the lock. */
+    /** The content, null if the file is missing or empty. */
     @Nullable
     String read() throws NodeStartException {
         try {
-            long size = locked.size();
+            long size = Files.exists(file) ? Files.size(file) : 0;
             if (size > Integer.MAX_VALUE / 2) {
                 throw new NodeStartException(
                         "Unrecoverable error: corrupted cluster config file " + file + " (too large).");
             }
-            ByteBuffer content = ByteBuffer.allocate((int) size);
-            while (content.hasRemaining() && locked.read(content, content.position()) >= 0) {
-                continue;
-            }
-            String text = new String(content.array(), 0, content.position(), StandardCharsets.UTF_8);
-            return text.isEmpty() ? null : text;
+            return size == 0 ? null : new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new NodeStartException("Loading the cluster node config from " + file + ": " + e, e);
         }
@@ -91,55 +84,38 @@ final class ClusterConfigFile implements Closeable {
         }
     }
 
-    private BasicFileAttributes attributes() throws IOException {
-        return Files.readAttributes(file, BasicFileAttributes.class);
-    }
-
     /** One write: a shorter text is filled up with line ends, which are cut off afterwards. False if that is not possible here. */
-    private boolean overwrite(byte[] content) throws IOException {
-        if (lockedKey == null || content.length > PAGE || !Files.exists(file)) {
+    private boolean overwrite(byte[] content) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            long size = channel.size();
+            if (content.length > PAGE || size == 0 || size > PAGE) {
+                return false;
+            }
+            byte[] filled = Arrays.copyOf(content, Math.max(content.length, (int) size));
+            Arrays.fill(filled, content.length, filled.length, (byte) '\n');
+            if (channel.write(ByteBuffer.wrap(filled), 0) < filled.length) {
+                return false;
+            }
+            channel.truncate(content.length);
+            return true;
+        } catch (IOException missingOrBusy) {
             return false;
         }
-        BasicFileAttributes present = attributes();
-        if (!lockedKey.equals(present.fileKey()) || present.size() == 0 || present.size() > PAGE) {
-            return false;
-        }
-        byte[] filled = Arrays.copyOf(content, Math.max(content.length, (int) present.size()));
-        Arrays.fill(filled, content.length, filled.length, (byte) '\n');
-        if (locked.write(ByteBuffer.wrap(filled), 0) < filled.length) {
-            return false;
-        }
-        locked.truncate(content.length);
-        return true;
     }
 
-    /** The new file is locked before it takes the old one's place. */
     private void replaceFile(byte[] content, boolean fsync) throws IOException {
         Path temporary = Durable.temporary(file);
-        FileChannel next = openLocked(temporary);
-        if (next == null) {
-            throw new IOException(temporary + " is in use");
-        }
         try {
-            next.truncate(0);
-            Durable.writeFully(next, ByteBuffer.wrap(content));
-            if (fsync) {
-                next.force(true);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Durable.write(temporary, content, fsync);
+            Durable.rename(temporary, file, false);
         } catch (IOException e) {
-            next.close();
             Files.deleteIfExists(temporary);
             throw e;
         }
-        FileChannel former = locked;
-        locked = next;
-        lockedKey = attributes().fileKey();
-        former.close();
     }
 
     @Override
     public void close() throws IOException {
-        locked.close();
+        lock.close();
     }
 }

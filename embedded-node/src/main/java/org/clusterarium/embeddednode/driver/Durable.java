@@ -8,7 +8,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.clusterarium.model.text.Failures;
 
@@ -34,7 +33,7 @@ final class Durable {
     }
 
     static void rename(Path from, Path to, boolean fsync) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        BusyFiles.move(from, to);
         if (fsync) {
             syncFolder(to);
         }

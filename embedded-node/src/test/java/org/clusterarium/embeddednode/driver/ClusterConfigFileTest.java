@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +37,7 @@ class ClusterConfigFileTest {
 
     private Object key() throws IOException {
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-        assumeTrue(key != null, "files have no keys on this system: nodes.conf is always replaced by rename");
+        assumeTrue(key != null, "files have no keys on this system");
         return key;
     }
 
@@ -66,7 +68,7 @@ class ClusterConfigFileTest {
         file.replace("small again\n", false);
         assertThat(key()).as("the old text is longer than a page").isNotEqualTo(grown);
         assertThat(Files.readString(path)).isEqualTo("small again\n");
-        assertThat(folder.toFile().list()).containsExactly("nodes.conf");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("nodes.conf", "nodes.conf.lock");
     }
 
     @Test
@@ -88,6 +90,15 @@ class ClusterConfigFileTest {
         assertThatThrownBy(() -> ClusterConfigFile.open(path)).isInstanceOf(NodeStartException.class);
         file.replace("third\n", true);
         assertThatThrownBy(() -> ClusterConfigFile.open(path)).isInstanceOf(NodeStartException.class);
+    }
+
+    /** Windows does not replace a file that is open, and does not let others read a file that is locked. */
+    @Test
+    void theFileItselfIsNotLocked() throws Exception {
+        file.replace("first\n", true);
+        try (FileChannel other = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            assertThat(other.tryLock()).isNotNull();
+        }
     }
 
     /** A process that does nothing but save, long texts after short ones, is killed in the middle of it. */

@@ -1,0 +1,68 @@
+package org.clusterarium.embeddednode.driver;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Moves and deletes files that another program may have open for a moment, such as a virus scanner. Windows refuses to change such files, so there
+ * each method retries for about two seconds. On other systems it tries once.
+ */
+public final class BusyFiles {
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
+    private static final int MAX_ATTEMPTS = File.separatorChar == '\\' ? 100 : 1;
+
+    private BusyFiles() {}
+
+    /**
+     * Renames a file and replaces the target, in one step where the file system can do that.
+     *
+     * @throws IOException if the last attempt fails
+     */
+    public static void move(Path from, Path to) throws IOException {
+        try {
+            retry(MAX_ATTEMPTS, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+        } catch (AtomicMoveNotSupportedException e) {
+            retry(MAX_ATTEMPTS, () -> Files.move(from, to, StandardCopyOption.REPLACE_EXISTING));
+        }
+    }
+
+    /**
+     * Deletes a file or an empty folder, if it exists.
+     *
+     * @throws IOException if the last attempt fails
+     */
+    public static void delete(Path file) throws IOException {
+        retry(MAX_ATTEMPTS, () -> Files.deleteIfExists(file));
+    }
+
+    interface Change {
+        void run() throws IOException;
+    }
+
+    static void retry(int maxAttempts, Change change) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                change.run();
+                return;
+            } catch (FileSystemException e) {
+                if (attempt == maxAttempts || !mayBeBusy(e)) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
+            }
+        }
+    }
+
+    /** The JDK has no exception of its own for a sharing violation. */
+    private static boolean mayBeBusy(FileSystemException failure) {
+        return failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class;
+    }
+}
