@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
@@ -176,7 +177,7 @@ final class Database implements AutoCloseable {
         for (String part : new String[] {"-wal", "-shm", ""}) {
             Path from = file.resolveSibling(file.getFileName() + part);
             if (Files.exists(from)) {
-                Files.move(from, aside.resolveSibling(aside.getFileName() + part));
+                BusyFiles.retry(() -> Files.move(from, aside.resolveSibling(aside.getFileName() + part)));
             }
         }
         LoggerFactory.getLogger(Database.class)

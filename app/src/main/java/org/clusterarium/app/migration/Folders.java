@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.text.RecordFile;
@@ -50,7 +51,7 @@ final class Folders {
             for (Path inner : list(path)) {
                 delete(inner);
             }
-            Files.deleteIfExists(path);
+            BusyFiles.delete(path);
         } catch (IOException e) {
             LoggerFactory.getLogger(Folders.class).warn("{} was not deleted: {}", path, e.toString());
         }

@@ -203,6 +203,18 @@ public final class AuditLog implements ExchangeListener {
         }
     }
 
+    /** Closes the file, because Windows cannot delete its folder while it is open. A later line opens it again. */
+    @Override
+    public synchronized void closed() {
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(AuditLog.class).warn("The audit log was not closed: {}", e.getMessage());
+        }
+    }
+
     /** Stays open from line to line: a move of slots writes thousands per second. */
     private FileChannel channel(Path file) throws IOException {
         FileChannel known = open;

@@ -53,6 +53,9 @@ public interface ExchangeListener {
     /** One of them. */
     default void answered(Exchange exchange, NodeReply reply) {}
 
+    /** The gateway was closed. Must not throw. */
+    default void closed() {}
+
     /** Several listeners of one gateway, told in order. */
     record Listeners(List<ExchangeListener> all) implements ExchangeListener {
         public Listeners {
@@ -67,6 +70,11 @@ public interface ExchangeListener {
         @Override
         public void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
             all.forEach(listener -> listener.answeredAll(exchanges, replies));
+        }
+
+        @Override
+        public void closed() {
+            all.forEach(ExchangeListener::closed);
         }
     }
 }

@@ -323,6 +323,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         direct.close();
         polling.close();
         options.tunnel().close();
+        options.listener().closed();
     }
 
     /** The same servers with the allow-list and the transport of one purpose. */

@@ -3,11 +3,10 @@ package org.clusterarium.app.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 
 /** Writes a file as a whole or not at all: into a neighbour first, flushed to the disk, then renamed. */
 public final class AtomicFile {
@@ -57,17 +56,9 @@ public final class AtomicFile {
                 }
                 channel.force(true);
             }
-            rename(neighbour, file);
+            BusyFiles.move(neighbour, file);
         } finally {
             Files.deleteIfExists(neighbour);
-        }
-    }
-
-    private static void rename(Path from, Path to) throws IOException {
-        try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 }

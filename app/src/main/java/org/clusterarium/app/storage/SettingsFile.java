@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,7 @@ public final class SettingsFile {
         if (Files.size(file) > LARGEST_BYTES) {
             throw new IOException("larger than " + LARGEST_BYTES + " bytes");
         }
-        JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));
+        JsonNode json = Json.MAPPER.readTree(BusyFiles.retry(() -> Files.readAllBytes(file)));
         if (json instanceof ObjectNode object) {
             return object;
         }
@@ -102,7 +102,7 @@ public final class SettingsFile {
                 + "); the defaults are used";
         try {
             Path bad = file.resolveSibling(file.getFileName() + BAD_SUFFIX);
-            Files.move(file, bad, StandardCopyOption.REPLACE_EXISTING);
+            BusyFiles.move(file, bad);
             return problem + ", and the file was kept as " + bad.getFileName() + ".";
         } catch (IOException notMoved) {
             return problem + ".";

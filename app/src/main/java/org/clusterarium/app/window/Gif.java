@@ -5,7 +5,6 @@ import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.awt.image.IndexColorModel;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +18,7 @@ import javax.imageio.metadata.IIOInvalidTreeException;
 import javax.imageio.metadata.IIOMetadata;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageOutputStream;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 
 /** Writes animated GIFs with ImageIO: one palette for all frames, and of each frame only the rectangle that changed. */
 public final class Gif {
@@ -46,7 +46,7 @@ public final class Gif {
                 .toList();
         IndexColorModel palette = new GifPalette(samples).model();
         ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
-        Files.deleteIfExists(file);
+        BusyFiles.delete(file);
         try (ImageOutputStream output = ImageIO.createImageOutputStream(file.toFile())) {
             writer.setOutput(output);
             writer.prepareWriteSequence(null);

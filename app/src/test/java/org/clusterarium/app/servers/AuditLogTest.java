@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,10 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditLogTest {
@@ -122,6 +126,26 @@ class AuditLogTest {
             assertThat(answered.path("outcomes").path(0).asText()).isEqualTo("OK");
             assertThat(answered.path("outcomes").path(1).asText()).contains("ERR");
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theFileIsClosedWithTheConnection(@TempDir Path folder) throws IOException {
+        ConnectionSettings settings = ConnectionSettings.to("shop", List.of(NodeAddress.of("127.0.0.1", 1)));
+        AuditLog audit = new AuditLog(folder.toRealPath(), settings, "ann", NOON);
+        try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
+            session.switchMode(ConnectionMode.OPERATE, "");
+            assertThat(openFiles()).contains(audit.file().toString());
+        }
+        assertThat(openFiles()).doesNotContain(audit.file().toString());
+    }
+
+    private static List<String> openFiles() throws IOException {
+        List<String> paths = new ArrayList<>();
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            paths.add(descriptor.getCanonicalPath());
+        }
+        return paths;
     }
 
     @Test

@@ -49,8 +49,8 @@ final class AofFiles implements Closeable {
             if (!Files.exists(list) && !adoptSingleFile()) {
                 return List.of();
             }
-            Files.deleteIfExists(aside());
-            Files.deleteIfExists(temporaryBase());
+            BusyFiles.delete(aside());
+            BusyFiles.delete(temporaryBase());
             manifest = AofManifest.parse(Files.readString(list));
             for (AofManifest.Entry entry : manifest.live()) {
                 Path file = folder().resolve(entry.file());
@@ -189,7 +189,7 @@ final class AofFiles implements Closeable {
             unwritten.reset();
             try {
                 closeIncrement();
-                Files.deleteIfExists(aside());
+                BusyFiles.delete(aside());
             } catch (IOException e) {
                 backgroundFailure = e;
             }

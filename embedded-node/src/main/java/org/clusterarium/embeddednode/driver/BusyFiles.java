@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Moves and deletes files that another program may have open for a moment, such as a virus scanner. Windows refuses to change such files, so there
+ * Works on files that another program may have open for a moment, such as a virus scanner. Windows refuses to change such files, so there
  * each method retries for about two seconds. On other systems it tries once.
  */
 public final class BusyFiles {
@@ -28,9 +28,9 @@ public final class BusyFiles {
      */
     public static void move(Path from, Path to) throws IOException {
         try {
-            retry(MAX_ATTEMPTS, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+            retry(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
         } catch (AtomicMoveNotSupportedException e) {
-            retry(MAX_ATTEMPTS, () -> Files.move(from, to, StandardCopyOption.REPLACE_EXISTING));
+            retry(() -> Files.move(from, to, StandardCopyOption.REPLACE_EXISTING));
         }
     }
 
@@ -40,18 +40,27 @@ public final class BusyFiles {
      * @throws IOException if the last attempt fails
      */
     public static void delete(Path file) throws IOException {
-        retry(MAX_ATTEMPTS, () -> Files.deleteIfExists(file));
+        retry(() -> Files.deleteIfExists(file));
     }
 
-    interface Change {
-        void run() throws IOException;
+    /** Work on a file that can be repeated after a failure. */
+    public interface Access<T> {
+        T run() throws IOException;
     }
 
-    static void retry(int maxAttempts, Change change) throws IOException {
+    /**
+     * Returns the result of the first attempt that the system does not refuse.
+     *
+     * @throws IOException if the last attempt fails
+     */
+    public static <T> T retry(Access<T> access) throws IOException {
+        return retry(MAX_ATTEMPTS, access);
+    }
+
+    static <T> T retry(int maxAttempts, Access<T> access) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                change.run();
-                return;
+                return access.run();
             } catch (FileSystemException e) {
                 if (attempt == maxAttempts || !mayBeBusy(e)) {
                     throw e;

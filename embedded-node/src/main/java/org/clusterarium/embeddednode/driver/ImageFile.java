@@ -3,7 +3,6 @@ package org.clusterarium.embeddednode.driver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A large file that is written in parts beside its final place. Used by one thread at a time. */
@@ -46,6 +45,6 @@ final class ImageFile {
     /** Ends it without a trace. */
     void discard() throws IOException {
         channel.close();
-        Files.deleteIfExists(temporary);
+        BusyFiles.delete(temporary);
     }
 }

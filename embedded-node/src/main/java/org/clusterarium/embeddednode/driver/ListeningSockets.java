@@ -96,9 +96,10 @@ final class ListeningSockets {
                 .awaitUninterruptibly();
         Throwable cause = bound.cause();
         if (cause != null) {
+            // on Windows, Java names the call again at the end
+            String reason = String.valueOf(cause.getMessage()).replaceFirst(": bind$", "");
             throw new NodeStartException(
-                    "Could not create server TCP listening socket " + address + ":" + port + ": bind: "
-                            + cause.getMessage(),
+                    "Could not create server TCP listening socket " + address + ":" + port + ": bind: " + reason,
                     cause);
         }
         channels.add(bound.channel());

@@ -24,17 +24,17 @@ class BusyFilesTest {
 
     private final Queue<IOException> failures = new ArrayDeque<>();
 
-    private void change() throws IOException {
+    private String change() throws IOException {
         if (!failures.isEmpty()) {
             throw failures.remove();
         }
+        return "done";
     }
 
     @Test
     void aRefusedChangeIsRetried() throws IOException {
         failures.addAll(List.of(DENIED, SHARING_VIOLATION));
-        BusyFiles.retry(3, this::change);
-        assertThat(failures).isEmpty();
+        assertThat(BusyFiles.retry(3, this::change)).isEqualTo("done");
     }
 
     @Test

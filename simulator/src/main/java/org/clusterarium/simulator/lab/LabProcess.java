@@ -2,9 +2,9 @@ package org.clusterarium.simulator.lab;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeStartException;
 import org.clusterarium.embeddednode.driver.NodeTap;
@@ -150,7 +150,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     public synchronized void empty() throws NodeStartException {
         require(running == null, "still runs");
         try {
-            Files.deleteIfExists(folder.resolve("dump.rdb"));
+            BusyFiles.delete(folder.resolve("dump.rdb"));
             TempFolder.empty(folder.resolve("appendonlydir"));
         } catch (IOException e) {
             throw new NodeStartException("The data of " + address().hostAndPort() + " cannot be deleted: " + e, e);

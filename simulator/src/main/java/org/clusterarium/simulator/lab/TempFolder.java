@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,8 +111,8 @@ public final class TempFolder implements AutoCloseable {
         try (lock) {
             Files.walkFileTree(folder, new Remover(folder, file));
         }
-        Files.deleteIfExists(file);
-        Files.deleteIfExists(folder);
+        BusyFiles.delete(file);
+        BusyFiles.delete(folder);
     }
 
     /** Deletes all that is in a folder; does nothing if there is none. */
@@ -151,7 +152,7 @@ public final class TempFolder implements AutoCloseable {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
             if (!file.equals(kept)) {
-                Files.deleteIfExists(file);
+                BusyFiles.delete(file);
             }
             return FileVisitResult.CONTINUE;
         }
@@ -167,7 +168,7 @@ public final class TempFolder implements AutoCloseable {
         @Override
         public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure) throws IOException {
             if (!folder.equals(root)) {
-                Files.deleteIfExists(folder);
+                BusyFiles.delete(folder);
             }
             return FileVisitResult.CONTINUE;
         }

@@ -12,7 +12,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.regex.Pattern;
 import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.app.storage.Json;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.AddressId;
@@ -75,11 +75,7 @@ public final class BackupFiles {
     /** From now on the folder has data of two backups. Until the new one is whole, neither may be restored. */
     private void retire() throws IOException {
         try {
-            Files.move(
-                    folder.resolve(NODES),
-                    folder.resolve(FORMER_NODES),
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(folder.resolve(NODES), folder.resolve(FORMER_NODES));
         } catch (NoSuchFileException done) {
             // by the first shard, or there was no backup
         }
@@ -88,14 +84,14 @@ public final class BackupFiles {
     /** Ends the backup: files of the one that it replaces go, which otherwise stay behind when another node has become master meanwhile. */
     public void save(ClusterTopology topology) throws IOException {
         for (Path stale : replaced()) {
-            Files.delete(stale);
+            BusyFiles.delete(stale);
         }
         byte[] text = Json.indented(topology.nodes().stream().map(Described::of).toList());
         write(folder.resolve(NODES), sink -> {
             sink.write(text);
             return text.length;
         });
-        Files.deleteIfExists(folder.resolve(FORMER_NODES));
+        BusyFiles.delete(folder.resolve(FORMER_NODES));
     }
 
     /** Data of nodes that the earlier backup names, and that are not newer than it. */
@@ -228,7 +224,7 @@ public final class BackupFiles {
     private long write(Path file, Content content) throws IOException {
         OwnerOnly.folder(folder);
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        Files.deleteIfExists(part);
+        BusyFiles.delete(part);
         OwnerOnly.create(part);
         try {
             long size;
@@ -238,10 +234,10 @@ public final class BackupFiles {
             try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(part, file);
             return size;
         } finally {
-            Files.deleteIfExists(part);
+            BusyFiles.delete(part);
         }
     }
 
