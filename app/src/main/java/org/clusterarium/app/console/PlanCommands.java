@@ -1,7 +1,7 @@
 package org.clusterarium.app.console;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,10 +79,10 @@ final class PlanCommands {
         @Mixin
         private final SourceLogin login = new SourceLogin();
 
-        /** The file may also come last, because the other commands take the node first. */
+        /** The file may also come last, because the other commands take the node first. Path.of refuses HOST:PORT on Windows. */
         private String file() {
             return words.stream()
-                    .filter(word -> Files.isRegularFile(Path.of(word)))
+                    .filter(word -> new File(word).isFile())
                     .findFirst()
                     .orElse(words.getFirst());
         }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.console;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +62,9 @@ abstract class SimulationCommand extends ServerCommand {
      * @param repeatsFaults whether the faults of a recording happen again; otherwise the copy begins at its end
      */
     final Scenario scenario(boolean repeatsFaults) throws IOException {
-        Optional<String> text = Optional.ofNullable(from)
-                .filter(name -> name.startsWith(FIRST_WORD) || Files.isReadable(Path.of(name)));
+        // Path.of refuses HOST:PORT on Windows
+        Optional<String> text =
+                Optional.ofNullable(from).filter(name -> name.startsWith(FIRST_WORD) || new File(name).canRead());
         if (from != null && text.isEmpty() && !from.contains("://") && from.contains("/")) {
             throw bad("There is no file " + from + ".");
         }
@@ -78,10 +80,10 @@ abstract class SimulationCommand extends ServerCommand {
     }
 
     private static Scenario read(String text, boolean repeatsFaults) throws IOException {
-        Path file = text.contains(";") ? Path.of("") : Path.of(text);
-        if (!Files.isRegularFile(file)) {
+        if (text.contains(";") || !new File(text).isFile()) {
             return ScenarioText.read(text);
         }
+        Path file = Path.of(text);
         if (FileKind.RECORDING.isNameOf(file)) {
             Recording recording = RecordingStore.load(file);
             Function<DeploymentSnapshot, Scenario> copy = moment -> TwinMaker.of(moment, Map.of(), LongStream.empty());

@@ -6,10 +6,10 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.recording.PastEventsText;
 import org.clusterarium.model.topology.ClusterNode;
@@ -43,20 +43,22 @@ public final class EventLog {
         file = file(folder, connection);
     }
 
+    /** Earlier versions named the file after the connection alone. */
     private static Path file(Path folder, String connection) {
-        return folder.resolve(
-                URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A") + ".events");
+        String name = URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A") + ".events";
+        Path earlier = folder.resolve(name);
+        return Files.isRegularFile(earlier) ? earlier : folder.resolve(CaseTag.of(connection) + name);
     }
 
     /** Deletes what was kept of a connection. */
     public static void delete(Path folder, String connection) throws IOException {
-        Files.deleteIfExists(file(folder, connection));
+        BusyFiles.delete(file(folder, connection));
     }
 
     /** Moves what was kept of a connection to its new name. */
     public static void rename(Path folder, String connection, String newName) throws IOException {
         if (Files.exists(file(folder, connection))) {
-            Files.move(file(folder, connection), file(folder, newName), StandardCopyOption.REPLACE_EXISTING);
+            BusyFiles.move(file(folder, connection), file(folder, newName));
         }
     }
 

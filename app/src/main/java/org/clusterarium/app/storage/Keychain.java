@@ -3,7 +3,10 @@ package org.clusterarium.app.storage;
 import com.github.javakeyring.BackendNotSupportedException;
 import com.github.javakeyring.Keyring;
 import com.github.javakeyring.PasswordAccessException;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.text.OperatingSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,7 @@ public final class Keychain {
     private static final String SERVICE = "Clusterarium";
 
     private final Optional<Keyring> keyring;
+    private final OperatingSystem system;
 
     /** What a secret opens. */
     public enum Purpose {
@@ -24,17 +28,19 @@ public final class Keychain {
         SENTINELS
     }
 
-    private Keychain(Optional<Keyring> keyring) {
+    Keychain(Optional<Keyring> keyring, OperatingSystem system) {
         this.keyring = keyring;
+        this.system = system;
     }
 
     /** Never fails: a system without a keychain has none. */
     public static Keychain open() {
+        OperatingSystem system = OperatingSystem.of(System.getProperties());
         try {
-            return new Keychain(Optional.of(Keyring.create()));
+            return new Keychain(Optional.of(Keyring.create()), system);
         } catch (BackendNotSupportedException | RuntimeException | LinkageError e) {
             LOG.debug("No keychain", e);
-            return new Keychain(Optional.empty());
+            return new Keychain(Optional.empty(), system);
         }
     }
 
@@ -44,13 +50,19 @@ public final class Keychain {
     }
 
     public Optional<char[]> read(String connection, Purpose purpose) {
+        return accounts(connection, purpose).stream()
+                .flatMap(account -> read(account).stream())
+                .findFirst();
+    }
+
+    private Optional<char[]> read(String account) {
         try {
             return keyring.isEmpty()
                     ? Optional.empty()
-                    : Optional.ofNullable(keyring.get().getPassword(SERVICE, account(connection, purpose)))
+                    : Optional.ofNullable(keyring.get().getPassword(SERVICE, account))
                             .map(String::toCharArray);
         } catch (PasswordAccessException | RuntimeException notThere) {
-            LOG.debug("Nothing in the keychain for {}", connection);
+            LOG.debug("Nothing in the keychain for {}", account);
             return Optional.empty();
         }
     }
@@ -61,7 +73,7 @@ public final class Keychain {
             if (keyring.isEmpty()) {
                 return false;
             }
-            keyring.get().setPassword(SERVICE, account(connection, purpose), new String(secret));
+            keyring.get().setPassword(SERVICE, accounts(connection, purpose).getFirst(), new String(secret));
             return true;
         } catch (PasswordAccessException | RuntimeException e) {
             LOG.warn("The keychain did not take the password of {}: {}", connection, e.getMessage());
@@ -72,17 +84,25 @@ public final class Keychain {
     /** Forgets all secrets of a connection. */
     public void delete(String connection) {
         for (Purpose purpose : Purpose.values()) {
-            try {
-                if (keyring.isPresent()) {
-                    keyring.get().deletePassword(SERVICE, account(connection, purpose));
-                }
-            } catch (PasswordAccessException | RuntimeException notThere) {
-                LOG.debug("Nothing to delete in the keychain for {}", connection);
-            }
+            accounts(connection, purpose).forEach(this::deleteAccount);
         }
     }
 
-    private static String account(String connection, Purpose purpose) {
-        return purpose.name().toLowerCase(java.util.Locale.ROOT) + ":" + connection;
+    private void deleteAccount(String account) {
+        try {
+            if (keyring.isPresent()) {
+                keyring.get().deletePassword(SERVICE, account);
+            }
+        } catch (PasswordAccessException | RuntimeException notThere) {
+            LOG.debug("Nothing to delete in the keychain for {}", account);
+        }
+    }
+
+    /** New secrets go to the first account. Windows ignores the case of names; the second account there is that of earlier versions. */
+    private List<String> accounts(String connection, Purpose purpose) {
+        String account = purpose.name().toLowerCase(Locale.ROOT) + ":" + connection;
+        return system == OperatingSystem.WINDOWS
+                ? List.of(CaseTag.of(connection) + account, account)
+                : List.of(account);
     }
 }

@@ -19,6 +19,9 @@ import org.clusterarium.views.words.Messages;
 
 /** Files on their way between the window and the disk: they are read and written in the background, and a notice tells how it went. */
 abstract class WindowFiles {
+    /** Windows allows none of these characters in the name of a file. */
+    private static final String FORBIDDEN_IN_NAMES = "[<>:\"/\\\\|?*]";
+
     final WindowViewModel window;
     final FileDialogs dialogs;
 
@@ -60,7 +63,7 @@ abstract class WindowFiles {
      * @param name that is suggested, without the suffix
      */
     final void save(FileKind kind, String name, FileTask write) {
-        dialogs.toSave(kind, name + kind.suffix())
+        dialogs.toSave(kind, name.replaceAll(FORBIDDEN_IN_NAMES, "-") + kind.suffix())
                 .map(kind::withSuffix)
                 .ifPresent(chosen -> inBackground(kind, chosen, "notSaved", chosen.toString(), file -> {
                     write.with(file);

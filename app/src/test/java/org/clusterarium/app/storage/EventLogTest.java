@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -47,7 +48,7 @@ class EventLogTest {
         timeline.append(promoted);
         timeline.append(new TraceEvent.CoverageChanged(29 * SECOND, 3));
         log.finish(timeline, at(31 * SECOND));
-        Path file = Files.list(folder).findFirst().orElseThrow();
+        Path file = folder.toFile().listFiles()[0].toPath();
         Files.writeString(file, "event something-new 1 2\nevent prom", StandardOpenOption.APPEND);
 
         PastEvents kept = new EventLog(folder, "shop / prod*").read(40 * SECOND);
@@ -55,6 +56,33 @@ class EventLogTest {
         assertThat(kept.events()).containsExactly(silent, promoted);
         EventLog.delete(folder, "shop / prod*");
         assertThat(folder).isEmptyDirectory();
+    }
+
+    private void keepOneEventOf(String connection) {
+        EventLog log = new EventLog(folder, connection);
+        log.read(10 * SECOND);
+        log.finish(timeline, at(30 * SECOND));
+    }
+
+    @Test
+    void namesOfFilesDifferInMoreThanCaseAndAreNotReservedOnWindows() {
+        timeline.append(new TraceEvent.Answering(20 * SECOND, NODE, false));
+        List.of("Orders", "orders", "aux", "10.0.0.1:6379").forEach(this::keepOneEventOf);
+
+        assertThat(folder.toFile().list())
+                .extracting(name -> name.toLowerCase(Locale.ROOT))
+                .hasSize(4)
+                .doesNotHaveDuplicates()
+                .noneMatch(name -> name.startsWith("aux.") || name.contains(":"));
+    }
+
+    @Test
+    void theFileOfAnEarlierVersionIsStillRead() throws Exception {
+        timeline.append(new TraceEvent.Answering(20 * SECOND, NODE, false));
+        keepOneEventOf("Orders");
+        Files.move(folder.toFile().listFiles()[0].toPath(), folder.resolve("Orders.events"));
+
+        assertThat(new EventLog(folder, "Orders").read(40 * SECOND).events()).hasSize(1);
     }
 
     @Test

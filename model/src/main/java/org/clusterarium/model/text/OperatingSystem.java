@@ -1,0 +1,20 @@
+package org.clusterarium.model.text;
+
+import java.util.Properties;
+
+/** The systems whose habits the program follows: folders, keys, and quotes in commands. */
+public enum OperatingSystem {
+    /** Also every other Unix except macOS. */
+    LINUX,
+    MACOS,
+    WINDOWS;
+
+    /** The system that the property {@code os.name} names. Linux if the property is missing. */
+    public static OperatingSystem of(Properties properties) {
+        String name = properties.getProperty("os.name", "");
+        if (name.startsWith("Windows")) {
+            return WINDOWS;
+        }
+        return name.startsWith("Mac") ? MACOS : LINUX;
+    }
+}
