@@ -37,7 +37,6 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <controlsfx.version>11.2.4</controlsfx.version>
-    <directories.version>26</directories.version>
     <errorprone.version>2.50.0</errorprone.version>
     <commonmark.version>0.33.0</commonmark.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -233,11 +232,6 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.dirs</groupId>
-        <artifactId>directories</artifactId>
-        <version>${directories.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

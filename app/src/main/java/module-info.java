@@ -4,7 +4,6 @@ module org.clusterarium.app {
     requires static org.jspecify;
     requires com.fasterxml.jackson.databind;
     requires com.fasterxml.jackson.datatype.jdk8;
-    requires dev.dirs;
     requires info.picocli;
     requires io.netty.buffer;
     requires io.netty.common;

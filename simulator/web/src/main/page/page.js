@@ -292,7 +292,10 @@ function share() {
   $('share').onclick = () => {
     play(false);
     $('text').value = simulator.scenario();
-    $('command').textContent = `clusterarium sim show --from '${simulator.scenario().trim().replaceAll('\n', ';')}'`;
+    const line = simulator.scenario().trim().replaceAll('\n', ';');
+    // cmd knows only double quotes, but in them other shells replace some characters
+    const quote = /["$`!\\]/.test(line) ? "'" : '"';
+    $('command').textContent = `clusterarium sim show --from ${quote}${line}${quote}`;
     $('problem').textContent = '';
     write($('copy'), words('copy'));
     $('sharing').showModal();

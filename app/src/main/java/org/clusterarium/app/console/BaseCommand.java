@@ -29,7 +29,7 @@ abstract class BaseCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         CommandLine line = spec.commandLine();
-        PrintWriter out = json ? line.getOut() : Console.ColouredLines.on(line.getOut(), System.getenv());
+        PrintWriter out = !json && Terminal.showsColours() ? new Console.ColouredLines(line.getOut()) : line.getOut();
         console = new Console(out, line.getErr(), json);
         environment = ((ClusterariumCommand) spec.root().userObject()).given;
         try {

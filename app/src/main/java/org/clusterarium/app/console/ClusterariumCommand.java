@@ -1,6 +1,6 @@
 package org.clusterarium.app.console;
 
-import java.nio.file.Files;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +64,7 @@ public final class ClusterariumCommand extends BaseCommand {
             ProgramCommands.addTo(line);
         }
         return line.setHelpFactory(GroupedHelp::new)
+                .setColorScheme(Help.defaultColorScheme(Terminal.showsColours() ? Help.Ansi.ON : Help.Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((mistake, typed) -> new ShortUsage().handleParseException(mistake, typed))
                 .setExecutionExceptionHandler((failure, failed, parsed) ->
@@ -181,7 +182,9 @@ public final class ClusterariumCommand extends BaseCommand {
 
     @Override
     int run() {
-        Optional<Path> file = Optional.ofNullable(shown).map(Path::of).filter(Files::isReadable);
+        // Path.of refuses HOST:PORT on Windows
+        Optional<Path> file =
+                Optional.ofNullable(shown).map(File::new).filter(File::canRead).map(File::toPath);
         if (shown != null && file.isEmpty()) {
             return WindowLauncher.load().open(environment, console, server(shown));
         }

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +13,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.clusterarium.app.storage.Json;
 import org.clusterarium.model.text.PlainText;
-import picocli.CommandLine.Help.Ansi;
 
 /**
  * Where a command writes. Each line is flushed, and texts from servers cannot control the terminal.
@@ -27,8 +24,8 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
             "This takes more memory than the program has. CLUSTERARIUM_OPTS=-Xmx8g, for example, gives it 8 GB.";
 
     public Console {
-        out = PlainWriter.before(out, json);
-        err = PlainWriter.before(err, false);
+        out = ReplacingWriter.before(out, json ? PlainText::json : PlainText::printed);
+        err = ReplacingWriter.before(err, PlainText::printed);
     }
 
     /** Writes the result: as a record in JSON, or in words. */
@@ -99,35 +96,18 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
         return terminal != null && terminal.isTerminal() && !json && "yes".equals(terminal.readLine(question));
     }
 
-    /** Whether the error stream goes to a terminal. */
-    static boolean showsProgress() {
-        return isTerminal(2);
-    }
-
-    /** {@link System#console()} takes as long as a short command, so on Linux the file of the descriptor is read. */
-    private static boolean isTerminal(int descriptor) {
-        try {
-            String file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
-                    .toString();
-            return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty");
-        } catch (IOException notLinux) {
-            return Ansi.AUTO.enabled();
-        }
-    }
-
-    /** Replaces control characters. */
-    private static final class PlainWriter extends Writer {
+    /** Replaces characters that must not or cannot be shown. */
+    static final class ReplacingWriter extends Writer {
         private final PrintWriter out;
         private final UnaryOperator<String> shown;
 
-        private PlainWriter(PrintWriter out, UnaryOperator<String> shown) {
+        private ReplacingWriter(PrintWriter out, UnaryOperator<String> shown) {
             this.out = out;
             this.shown = shown;
         }
 
-        /** @param json whether documents are written, which keep the exact text */
-        static PrintWriter before(PrintWriter out, boolean json) {
-            return new PrintWriter(new PlainWriter(out, json ? PlainText::json : PlainText::printed), true);
+        static PrintWriter before(PrintWriter out, UnaryOperator<String> shown) {
+            return new PrintWriter(new ReplacingWriter(out, shown), true);
         }
 
         @Override
@@ -162,24 +142,12 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
             super(out, true);
         }
 
-        /** The writer itself if colours are not wanted. */
-        static PrintWriter on(PrintWriter out, Map<String, String> environment) {
-            return areWanted(environment) ? new ColouredLines(out) : out;
-        }
-
-        /** Only a terminal shows them, and <a href="https://no-color.org">NO_COLOR</a> turns them off. */
-        private static boolean areWanted(Map<String, String> environment) {
-            boolean isForbidden = !environment.getOrDefault("NO_COLOR", "").isEmpty()
-                    || environment.getOrDefault("TERM", "dumb").equals("dumb");
-            return !isForbidden && isTerminal(1);
-        }
-
         static String coloured(String text) {
             return MARK.matcher(text)
                     .replaceAll(mark -> "\u001b[1;" + COLOURS.get(mark.group(1)) + "m" + mark.group() + "\u001b[0m");
         }
 
-        /** All text comes this way. It has passed the {@link PlainWriter} before. */
+        /** All text comes this way. It has passed the {@link ReplacingWriter} before. */
         @Override
         public void write(String text, int from, int length) {
             String part = text.substring(from, from + length);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.storage.Json;
 import org.clusterarium.app.storage.OwnerOnly;
+import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyChange;
@@ -107,7 +108,7 @@ final class EditKeyCommand extends KeyCommand {
         Optional<String> undo = done.undo()
                 .flatMap(back -> option(back, copy, details))
                 .map(option -> "clusterarium cluster edit-key " + place(request) + " "
-                        + ShellText.quoted(done.key().name())
+                        + quoted(done.key().name())
                         + (done.key().database() == 0
                                 ? ""
                                 : " --database " + done.key().database()) + " " + option);
@@ -142,7 +143,7 @@ final class EditKeyCommand extends KeyCommand {
             return done;
         } catch (KeyRefusedException refused) {
             if (copy.isPresent()) {
-                Files.delete(copy.get());
+                BusyFiles.delete(copy.get());
             }
             throw refused;
         }
@@ -158,7 +159,7 @@ final class EditKeyCommand extends KeyCommand {
             } else if (back instanceof KeyChange.Put put && put.after().isPresent()) {
                 Files.write(file, put.after().get().bytes());
             } else {
-                Files.delete(file);
+                BusyFiles.delete(file);
             }
         } catch (IOException notSaved) {
             await(service.change(key, back));
@@ -166,26 +167,30 @@ final class EditKeyCommand extends KeyCommand {
         }
     }
 
-    private static String place(ConnectionRequest request) {
+    private String place(ConnectionRequest request) {
         return request.saved().isPresent()
-                ? "--connection " + ShellText.quoted(request.saved().get())
+                ? "--connection " + quoted(request.saved().get())
                 : request.seeds().getFirst().hostAndPort();
     }
 
+    private String quoted(String word) {
+        return ShellText.quoted(word, environment.system());
+    }
+
     /** Of the command that undoes it; empty if a copy is needed and missing. */
-    private static Optional<String> option(KeyChange back, Optional<Path> copy, KeyDetails before) {
-        Optional<String> file = copy.map(path -> ShellText.quoted(path.toString()));
+    private Optional<String> option(KeyChange back, Optional<Path> copy, KeyDetails before) {
+        Optional<String> file = copy.map(path -> quoted(path.toString()));
         return switch (back) {
             case KeyChange.Expire expire -> Optional.of("--persist");
             case KeyChange.ExpireAt expire ->
                 before.facts()
                         .map(KeyDetails.Facts::ttlMillis)
                         .map(left -> "--expire " + Math.max(1, TimeUnit.MILLISECONDS.toSeconds(left.orElse(0))));
-            case KeyChange.Rename rename -> Optional.of("--rename " + ShellText.quoted(rename.name()));
+            case KeyChange.Rename rename -> Optional.of("--rename " + quoted(rename.name()));
             case KeyChange.Delete delete -> Optional.of("--delete");
             case KeyChange.Restore restore -> file.map(name -> "--restore " + name);
             case KeyChange.Put put -> {
-                String element = put.name().isEmpty() ? "" : " --element " + ShellText.quoted(put.name());
+                String element = put.name().isEmpty() ? "" : " --element " + quoted(put.name());
                 yield put.after().isEmpty()
                         ? Optional.of("--delete" + element)
                         : file.map(name -> "--set " + name + element);

@@ -1,6 +1,5 @@
 package org.clusterarium.app.console;
 
-import dev.dirs.ProjectDirectories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +27,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.text.OperatingSystem;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -197,16 +197,17 @@ public record Environment(
     /** It need not exist. */
     public Path settingsFile() {
         String folder = properties.getProperty("clusterarium.config.dir", variables.getOrDefault(CONFIG_VARIABLE, ""));
-        return Path.of(folder.isBlank() ? systemFolders().configDir : folder, "settings.json");
+        return (folder.isBlank() ? UserFolders.of(properties, variables).config() : Path.of(folder))
+                .resolve("settings.json");
     }
 
     Path stateFolder() {
         String folder = properties.getProperty("clusterarium.state.dir", variables.getOrDefault(STATE_VARIABLE, ""));
-        return Path.of(folder.isBlank() ? systemFolders().dataLocalDir : folder);
+        return folder.isBlank() ? UserFolders.of(properties, variables).state() : Path.of(folder);
     }
 
-    private static ProjectDirectories systemFolders() {
-        return ProjectDirectories.from("org", "clusterarium", "Clusterarium");
+    OperatingSystem system() {
+        return OperatingSystem.of(properties);
     }
 
     private Path ownFolder(String name) {

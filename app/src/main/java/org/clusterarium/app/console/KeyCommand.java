@@ -65,7 +65,7 @@ abstract class KeyCommand extends ServerCommand {
                 arity = "1..*",
                 description = {
                     "A node of the deployment, then the key.",
-                    "In quotes, \\x stands for a byte, as in redis-cli: '\"\\xac\\xed\"'"
+                    "In quotes, \\x stands for a byte, as in redis-cli: \"\\\"\\xac\\xed\\\"\""
                 })
         @SuppressWarnings("NullAway.Init")
         private List<String> words;
@@ -210,7 +210,7 @@ abstract class KeyCommand extends ServerCommand {
                 names = "--match",
                 paramLabel = "PATTERN",
                 defaultValue = "*",
-                description = "Names to look for (default all). * stands for any text: 'cart:*'")
+                description = "Names to look for (default all). * stands for any text: \"cart:*\"")
         private String pattern = "";
 
         @Option(
@@ -288,7 +288,7 @@ abstract class KeyCommand extends ServerCommand {
             seen = seenNow;
             all = allNow;
             long now = System.nanoTime();
-            if (now - toldNanos > PAUSE_NANOS && Console.showsProgress()) {
+            if (now - toldNanos > PAUSE_NANOS && Terminal.showsProgress()) {
                 toldNanos = now;
                 console.note(
                         words.found(search(), found.size(), seen, all, true).detail());

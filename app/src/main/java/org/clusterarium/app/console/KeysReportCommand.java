@@ -236,7 +236,7 @@ final class KeysReportCommand extends ServerCommand {
 
     private synchronized void tellProgress(String name, long bytes, long size) {
         long now = System.nanoTime();
-        if (now - toldNanos > PAUSE_NANOS && Console.showsProgress()) {
+        if (now - toldNanos > PAUSE_NANOS && Terminal.showsProgress()) {
             toldNanos = now;
             String all = size == Long.MAX_VALUE ? "" : " of " + quantities.bytes(size);
             console.note("Read " + quantities.bytes(bytes) + all + " of " + name + ".");

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.text.OperatingSystem;
 import org.clusterarium.model.text.ShellText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -103,7 +104,10 @@ final class LabRunCommand extends BaseCommand {
                 "Connect with: redis-cli %s%s-h %s -p %d%n",
                 lab.sentinels().isEmpty() ? "-c " : "",
                 transport instanceof LabTls tls
-                        ? "--tls --cacert " + ShellText.quoted(tls.authority().toString()) + " "
+                        ? "--tls --cacert "
+                                + ShellText.quoted(
+                                        tls.authority().toString(), OperatingSystem.of(System.getProperties()))
+                                + " "
                         : "",
                 first.address().host(),
                 first.address().port());

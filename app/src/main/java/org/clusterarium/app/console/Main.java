@@ -27,20 +27,29 @@ public final class Main {
      */
     private static final Set<String> BRIEF = Set.of("cluster", "sentinel", "keys");
 
+    /** In the words of Unix, and of an English Windows. */
+    private static final Set<String> BROKEN_PIPE =
+            Set.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
+
     private Main() {}
 
     public static void main(String[] words) {
         String[] arguments = inOrder(words);
         boolean isBrief = arguments.length > 0 && BRIEF.contains(arguments[0]);
+        boolean json = List.of(arguments).contains("--json");
         if (isBrief) {
-            WarmUp.start(List.of(arguments).contains("--json"));
+            WarmUp.start(json);
         }
         Environment environment = new Environment(System.getProperties(), System.getenv(), System.in);
+        PrintWriter out = Terminal.writer(System.out, json);
+        PrintWriter err = Terminal.writer(System.err, false);
         // a plain start does not need to load picocli
         int status = arguments.length == 0
-                ? WindowLauncher.load()
-                        .open(environment, new Console(writer(System.out), writer(System.err), false), Optional.empty())
-                : ClusterariumCommand.commandLine(environment, arguments).execute(arguments);
+                ? WindowLauncher.load().open(environment, new Console(out, err, false), Optional.empty())
+                : ClusterariumCommand.commandLine(environment, arguments)
+                        .setOut(out)
+                        .setErr(err)
+                        .execute(arguments);
         int exitCode = written(status, System.out, System.err);
         if (isBrief && !isEnding()) {
             Runtime.getRuntime().halt(exitCode);
@@ -76,7 +85,7 @@ public final class Main {
             output.write('\n');
             return false;
         } catch (IOException e) {
-            return "Broken pipe".equals(e.getMessage());
+            return BROKEN_PIPE.contains(String.valueOf(e.getMessage()));
         }
     }
 
@@ -88,11 +97,6 @@ public final class Main {
         List<String> ordered = new ArrayList<>(List.of(words));
         ordered.add(ordered.removeFirst());
         return ordered.toArray(String[]::new);
-    }
-
-    /** In the stream's own charset, which is that of the terminal. */
-    private static PrintWriter writer(PrintStream stream) {
-        return new PrintWriter(stream, true, stream.charset());
     }
 
     /**

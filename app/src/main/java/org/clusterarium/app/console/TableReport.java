@@ -22,7 +22,7 @@ final class TableReport {
             names = "--filter",
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "Only rows with this text. A * stands for any text: 'maxmemory*'")
+            description = "Only rows with this text. A * stands for any text: \"maxmemory*\"")
     private String filter = "";
 
     @Option(names = "--csv", description = "Write the table as CSV.")

@@ -6,11 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.text.OperatingSystem;
 
 /** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
 public final class SystemCommands {
     private static final int PATIENCE_SECONDS = 30;
-    private static final String SYSTEM = System.getProperty("os.name", "");
+    private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
     /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
     private static final String TOAST = String.join(
             ";",
@@ -29,11 +30,10 @@ public final class SystemCommands {
         run(onDesktop(SYSTEM, title, text), Map.of("CLUSTERARIUM_TITLE", title, "CLUSTERARIUM_TEXT", text), "");
     }
 
-    /** @param system as the property {@code os.name} has it */
-    static List<String> onDesktop(String system, String title, String text) {
-        if (system.startsWith("Windows")) {
+    static List<String> onDesktop(OperatingSystem system, String title, String text) {
+        if (system == OperatingSystem.WINDOWS) {
             return List.of("powershell", "-NoProfile", "-NonInteractive", "-Command", TOAST);
-        } else if (system.startsWith("Mac")) {
+        } else if (system == OperatingSystem.MACOS) {
             String script = "on run a\ndisplay notification (item 2 of a) with title (item 1 of a)\nend run";
             return List.of("osascript", "-e", script, "--", title, text);
         }
@@ -46,7 +46,7 @@ public final class SystemCommands {
     public static void inShell(String line, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
         run(
-                SYSTEM.startsWith("Windows") ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),
+                SYSTEM == OperatingSystem.WINDOWS ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),
                 variables,
                 input);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import org.clusterarium.model.text.OperatingSystem;
 
 /** Whether there is a display to open a window on. */
 public final class Display {
@@ -23,8 +24,7 @@ public final class Display {
                 || Boolean.parseBoolean(properties.getProperty("java.awt.headless"))) {
             return false;
         }
-        String system = properties.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-        boolean announces = !system.startsWith("mac") && !system.startsWith("windows");
+        boolean announces = OperatingSystem.of(properties) == OperatingSystem.LINUX;
         return !announces || isSet(environment, "DISPLAY") || isSet(environment, "WAYLAND_DISPLAY");
     }
 

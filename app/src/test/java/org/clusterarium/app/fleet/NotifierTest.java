@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
+import org.clusterarium.model.text.OperatingSystem;
 import org.clusterarium.views.words.IncidentWords;
 import org.junit.jupiter.api.Test;
 
@@ -49,11 +50,12 @@ class NotifierTest {
 
     @Test
     void textsOfServersAreNeverPartOfAScript() {
-        for (String system : List.of("Linux", "Mac OS X")) {
+        for (OperatingSystem system : List.of(OperatingSystem.LINUX, OperatingSystem.MACOS)) {
             assertThat(SystemCommands.onDesktop(system, "-title", "\" & text")).containsSequence("--", "-title");
         }
-        assertThat(SystemCommands.onDesktop("Linux", "title", "<b>")).endsWith("&lt;b&gt;");
-        assertThat(SystemCommands.onDesktop("Windows 11", "orders", "db1"))
+        assertThat(SystemCommands.onDesktop(OperatingSystem.LINUX, "title", "<b>"))
+                .endsWith("&lt;b&gt;");
+        assertThat(SystemCommands.onDesktop(OperatingSystem.WINDOWS, "orders", "db1"))
                 .noneMatch(word -> word.matches(".*(orders|db1).*"));
     }
 }

@@ -6,6 +6,10 @@ import java.util.regex.Pattern;
 /** Words of a line that people paste into a shell: each stays one word, and nothing in it is carried out. */
 public final class ShellText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*");
+    private static final Pattern PLAIN_ON_WINDOWS = Pattern.compile("[A-Za-z0-9_./:\\\\][A-Za-z0-9_./:\\\\-]*");
+    /** PowerShell also ends a string at typographic quotes. A backslash at the end would escape the closing quote. */
+    private static final Pattern SPECIAL_ON_WINDOWS = Pattern.compile("[\"“”„$`%!]|\\\\$");
+
     private static final char LAST = '~';
 
     private ShellText() {}
@@ -16,6 +20,21 @@ public final class ShellText {
             return word;
         }
         return PlainText.line(word).equals(word) ? "'" + word.replace("'", "'\\''") + "'" : escaped(word);
+    }
+
+    /**
+     * The word for the shells of a system. On Windows these are cmd and PowerShell, which only have double quotes in common. If one of them would
+     * change the word even there, the result is a placeholder that both refuse.
+     */
+    public static String quoted(String word, OperatingSystem system) {
+        if (system != OperatingSystem.WINDOWS) {
+            return quoted(word);
+        } else if (PLAIN_ON_WINDOWS.matcher(word).matches()) {
+            return word;
+        }
+        boolean isSafe = PlainText.line(word).equals(word)
+                && !SPECIAL_ON_WINDOWS.matcher(word).find();
+        return isSafe ? "\"" + word + "\"" : "<<quote this word yourself>>";
     }
 
     /**

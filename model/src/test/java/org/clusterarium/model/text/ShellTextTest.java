@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.CommandText;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copied lines, in a real shell. */
@@ -23,7 +25,7 @@ class ShellTextTest {
 
     /** As if typed, with the history of an interactive shell; {@code redis-cli} prints its arguments. */
     private String typed(String line) throws IOException, InterruptedException {
-        assumeTrue(Files.isExecutable(BASH), "There is no bash");
+        assumeTrue(!OS.WINDOWS.isCurrentOs() && Files.isExecutable(BASH), "There is no bash");
         String script = "set -o history; set -H\nredis-cli() { printf '[%s]' \"$@\"; }\n: before\n" + line + "\n";
         ProcessBuilder shell = new ProcessBuilder(BASH.toString(), "--norc").directory(folder.toFile());
         shell.environment().put("LC_ALL", "C.UTF-8");
@@ -57,6 +59,18 @@ class ShellTextTest {
                 "\u202e")) {
             assertThat(typed("redis-cli " + ShellText.quoted(word))).isEqualTo("[" + word + "]");
         }
+    }
+
+    @Test
+    void onWindowsAWordHasDoubleQuotesOrIsLeftOut() {
+        assertThat(Stream.of("cart:1", "C:\\lab\\ca.pem", "C:\\my lab", "a&b", "it's", "{a},b", "-x.y"))
+                .map(word -> ShellText.quoted(word, OperatingSystem.WINDOWS))
+                .containsExactly(
+                        "cart:1", "C:\\lab\\ca.pem", "\"C:\\my lab\"", "\"a&b\"", "\"it's\"", "\"{a},b\"", "\"-x.y\"");
+        assertThat(Stream.of("$(calc)", "%PATH%", "a\"&calc", "a”;calc", "`n", "!x!", "a b\\", "a\nb"))
+                .map(word -> ShellText.quoted(word, OperatingSystem.WINDOWS))
+                .containsOnly("<<quote this word yourself>>");
+        assertThat(ShellText.quoted("a b", OperatingSystem.MACOS)).isEqualTo("'a b'");
     }
 
     @Test

@@ -46,6 +46,17 @@ class DocumentedCommandsTest {
         assertThat(wrong).isEmpty();
     }
 
+    /** cmd passes single quotes on to the program. */
+    @Test
+    void commandsHaveNoSingleQuotes() throws IOException {
+        for (Path file : Repository.files(ROOT, ".md")) {
+            assertThat(Markdown.read(file).code())
+                    .filteredOn(code -> PROGRAM.matcher(code).matches() || code.startsWith("mvn "))
+                    .as(file.toString())
+                    .noneMatch(code -> code.matches(".*[ =]'.*"));
+        }
+    }
+
     @Test
     void aWrongOptionIsFound() {
         assertThat(unknownWords(Path.of("a.md"), "cluster check --depp 10.0.0.1:6379"))
