@@ -25,6 +25,7 @@ import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
+import javafx.scene.input.KeyCombination;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -68,7 +69,12 @@ final class WindowHost {
         WindowSettings fitting = settings.fitting(screen.getWidth(), screen.getHeight());
         stage.setScene(new Scene(view, fitting.width(), fitting.height()));
         stage.setMaximized(settings.isMaximized());
-        stage.maximizedProperty().subscribe(view.viewModel().maximized()::set);
+        // the size of a full screen is not the size to remember
+        Runnable fills = () -> view.viewModel().maximized().set(stage.isMaximized() || stage.isFullScreen());
+        stage.maximizedProperty().subscribe(any -> fills.run());
+        stage.fullScreenProperty().subscribe(fills);
+        // Esc clears the selection and closes dialogs, so it must not end the full screen too
+        stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
         stage.setOnHidden(hidden -> {
             view.dispose();
             closed.countDown();

@@ -18,12 +18,12 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 
 /** The page of experiments: what can be done with a text, the text, and what came of it. */
 public final class ExperimentView extends VBox {
-    private static final KeyCombination SUGGEST = KeyCombination.valueOf("Ctrl+Space");
-
+    private final KeyCombination suggestKey = KeyCombination.valueOf(Keys.choose("Ctrl+Space", "Shortcut+I"));
     private final ExperimentViewModel viewModel;
     private final Messages texts;
     private final TextArea area = new TextArea();
@@ -53,7 +53,7 @@ public final class ExperimentView extends VBox {
         area.setPromptText(texts.get("experiment.prompt"));
         area.textProperty().bindBidirectional(viewModel.text());
         area.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (SUGGEST.match(event)) {
+            if (suggestKey.match(event)) {
                 suggest(writtenLine());
                 event.consume();
             }

@@ -15,13 +15,14 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.util.Duration;
 import javafx.util.Subscription;
+import org.clusterarium.model.text.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /** Gives keyboard users what JavaFX gives only to the mouse: context menus, and the tooltips of buttons without words. */
 final class KeyboardAids {
     private static final Duration TOOLTIP_AFTER = Duration.millis(600);
     /** There JavaFX asks for the context menu by itself. */
-    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+    private static final boolean IS_WINDOWS = OperatingSystem.of(System.getProperties()) == OperatingSystem.WINDOWS;
 
     private final PauseTransition rest = new PauseTransition(TOOLTIP_AFTER);
     private final Subscription subscription;

@@ -59,6 +59,7 @@ final class TopBarView extends HBox {
     private final ConnectionDialogs dialogs;
     private final Button palette = new Button();
     private final MenuButton operate = new MenuButton();
+    private final MenuButton settings = new MenuButton("", new FontIcon("mdi2c-cog-outline"));
     private final HBox operateBox = new HBox(operate);
     private Optional<WizardDialogs> wizards = Optional.empty();
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -163,8 +164,11 @@ final class TopBarView extends HBox {
         return palette;
     }
 
+    void showSettings() {
+        settings.show();
+    }
+
     private MenuButton settings(Consumer<String> run) {
-        MenuButton settings = new MenuButton("", new FontIcon("mdi2c-cog-outline"));
         settings.setId("settings-menu");
         settings.getStyleClass().addAll("flat", "icon-button");
         settings.setMinWidth(USE_PREF_SIZE);

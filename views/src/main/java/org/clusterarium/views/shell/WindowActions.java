@@ -18,6 +18,7 @@ import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.FaultWords;
+import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
@@ -110,7 +111,7 @@ final class WindowActions {
                                 window.files(FileAction.SAVE_PICTURE).get()),
                         offered(
                                 "savePage",
-                                "Shortcut+Shift+W",
+                                Keys.choose("Shortcut+Shift+W", "Shortcut+Shift+E"),
                                 window.files(FileAction.SAVE_PAGE).get()),
                         offered(
                                 "saveFilm",
@@ -229,7 +230,7 @@ final class WindowActions {
         registry.add("fleet", "Shortcut+0", () -> window.show(new Page.All()));
         registry.add("nextRegion", "F6", () -> reach.toRegion(1));
         registry.add("previousRegion", "Shift+F6", () -> reach.toRegion(-1));
-        registry.add("present", "F11", window::present);
+        registry.add("present", Keys.choose("F11", "Shortcut+Shift+Enter F11"), window::present);
         registry.add("copyPicture", "Shortcut+Shift+C", reach::copyPicture);
         registry.add(
                 "sidePanel",

@@ -21,6 +21,7 @@ import org.clusterarium.views.operation.ConfirmView;
 import org.clusterarium.views.operation.DragGhost;
 import org.clusterarium.views.operation.OperationStrip;
 import org.clusterarium.views.words.FaultWords;
+import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,7 @@ final class WindowContent extends StackPane {
 
         page.getStyleClass().add("window-page");
         emptyNodes = new EmptyNodesBar(window, messages, wizards::create);
-        page.setTop(new VBox(topBar, emptyNodes));
+        page.setTop(top());
         // the Tab key visits the parts in the order in which they were added
         page.setCenter(body);
         // large text must not make the content wider than the window
@@ -108,6 +109,14 @@ final class WindowContent extends StackPane {
         }));
         subscriptions.add(
                 window.operations().asking().subscribe(asked -> asked.ifPresent(any -> confirm(operationTexts))));
+    }
+
+    private VBox top() {
+        VBox top = new VBox(topBar, emptyNodes);
+        if (Keys.isMac()) {
+            top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
+        }
+        return top;
     }
 
     /** Screen readers do not find what a dialog covers. */
@@ -151,6 +160,13 @@ final class WindowContent extends StackPane {
 
     private void run(String action) {
         registry.actions().stream().filter(one -> one.id().equals(action)).forEach(WindowAction::runIfPossible);
+    }
+
+    /** A dialog covers the window, but not the menu bar of the system. */
+    private void runFromMenuBar(String action) {
+        if (!isCovered() || action.equals("quit")) {
+            run(action);
+        }
     }
 
     /** Made when it is opened first; below the ghost of what is dragged. */

@@ -12,6 +12,7 @@ import java.util.ResourceBundle;
 public final class Messages {
     private final ResourceBundle bundle;
     private final Locale locale;
+    private final boolean isMac = Keys.isMac();
 
     private Messages(ResourceBundle bundle, Locale locale) {
         this.bundle = bundle;
@@ -44,9 +45,9 @@ public final class Messages {
         return bundle.containsKey(key);
     }
 
-    /** The text of a key with {@code {0}} … replaced. */
+    /** The text of a key with {@code {0}} … replaced. On a Mac, the text of {@code key.mac} wins if there is one. */
     public String get(String key, Object... arguments) {
-        String pattern = bundle.getString(key);
+        String pattern = bundle.getString(isMac && has(key + ".mac") ? key + ".mac" : key);
         return arguments.length == 0 ? pattern : new MessageFormat(pattern, locale).format(arguments);
     }
 }

@@ -61,6 +61,19 @@ class BundlesTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("englishBundles")
+    void noTextOfAMacNamesCtrlOrF11(Path english) throws IOException {
+        for (Path bundle : List.of(english, chineseOf(english))) {
+            Properties texts = read(bundle);
+            for (String key : texts.stringPropertyNames()) {
+                assertThat(texts.getProperty(key + ".mac", texts.getProperty(key)))
+                        .as(key)
+                        .doesNotContain("Ctrl", "F11");
+            }
+        }
+    }
+
     private static Path chineseOf(Path english) {
         String name = english.getFileName().toString();
         return english.resolveSibling(name.substring(0, name.length() - ".properties".length()) + CHINESE);

@@ -1,0 +1,20 @@
+package org.clusterarium.views.words;
+
+import org.clusterarium.model.text.OperatingSystem;
+
+/** Chooses the keys of the system. */
+public final class Keys {
+    /** If this system property is {@code true}, windows are built as for a Mac on any system. For tests. */
+    public static final String MAC_PROPERTY = "clusterarium.mac";
+
+    private Keys() {}
+
+    public static boolean isMac() {
+        return Boolean.getBoolean(MAC_PROPERTY) || OperatingSystem.of(System.getProperties()) == OperatingSystem.MACOS;
+    }
+
+    /** For a key that macOS has taken for itself. */
+    public static String choose(String usual, String onMac) {
+        return isMac() ? onMac : usual;
+    }
+}
