@@ -76,7 +76,7 @@ class CatalogueTest {
     private static List<Path> documents(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(file -> file.toString().endsWith(".md"))
-                    .filter(file -> !file.toString().contains("/target/"))
+                    .filter(file -> !file.toString().replace('\\', '/').contains("/target/"))
                     .sorted()
                     .toList();
         }

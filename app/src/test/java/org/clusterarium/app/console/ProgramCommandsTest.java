@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -98,6 +99,7 @@ class ProgramCommandsTest {
     }
 
     private String completed(Path folder, String typed) throws IOException, InterruptedException {
+        TestServer.installed("bash");
         execute("completion", "bash");
         Path script = Files.writeString(folder.resolve("completion"), out.toString());
         int last = typed.split(" ").length - 1;
@@ -135,7 +137,7 @@ class ProgramCommandsTest {
         console.out().println("no [OK]");
         console.out().println("[ERR] one");
 
-        assertThat(out).hasToString("""
+        assertThat(out.toString()).isEqualToNormalizingNewlines("""
                 \u001b[1;32m[OK]\u001b[0m all\\x1b[2J
                 no [OK]
                 \u001b[1;31m[ERR]\u001b[0m one

@@ -46,8 +46,8 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,9 +183,7 @@ class ForeignHistoryTest {
 
     /** Two hours of a collector, of an exporter beside its server, and of a server of another deployment on the same host. */
     private Process prometheus(int port) throws IOException, InterruptedException {
-        Assumptions.assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/promtool")) || System.getenv("CI") != null,
-                "Prometheus is not installed");
+        TestServer.installed("promtool");
         String collector = "instance=\"watch:9479\",addr=\"10.0.0.1:7000\"";
         String exporter = "instance=\"10.0.0.2:9121\"";
         String stranger = "instance=\"10.0.0.2:9122\"";

@@ -31,6 +31,8 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 public class SshTunnelTest {
@@ -91,6 +93,7 @@ public class SshTunnelTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the SSH server of the test runs cat")
     void aFileIsCopied(@TempDir Path folder) throws Exception {
         KeyPair hostKey = keyPair();
         Path file = Files.writeString(folder.resolve("it's a file"), "content");

@@ -14,6 +14,8 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class OwnerOnlyTest {
@@ -24,6 +26,7 @@ class OwnerOnlyTest {
     Path folder;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
     void newFoldersAreClosedAndSharedOnesStayAsTheyAre() throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path inner = folder.resolve("state/audit");
@@ -45,6 +48,7 @@ class OwnerOnlyTest {
         Files.writeString(log.file(), "{\"event\":\"first\"}\n{\"event\":\"cut o");
         log.beforeOperating();
         log.beforeOperating();
+        log.closed();
         List<String> lines = Files.readAllLines(log.file());
         assertThat(lines).hasSize(4);
         assertThat(lines.subList(2, 4)).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
@@ -55,6 +59,7 @@ class OwnerOnlyTest {
         AuditLog log = new AuditLog(folder, SHOP.withUser("bob"), "ann", Clock.systemUTC());
         log.knownAs(ConnectionSettings.to("shop", SHOP.seeds()).withLabel(ConnectionLabel.PROD));
         log.beforeOperating();
+        log.closed();
         assertThat(Files.readString(log.file()))
                 .contains("\"connection\":\"shop\"", "\"label\":\"PROD\"", "\"user\":\"bob\"");
     }

@@ -57,7 +57,7 @@ class SettingsFileTest {
         Path file = folder.resolve("deeper/settings.json");
         new SettingsFile(file).save(CHOSEN);
         assertThat(new SettingsFile(file).load()).isEqualTo(new SettingsFile.Loaded(CHOSEN, Optional.empty()));
-        assertThat(Files.list(file.getParent())).containsExactly(file);
+        assertThat(file.getParent().toFile().listFiles()).containsExactly(file.toFile());
     }
 
     /** Files of earlier builds have these names. */

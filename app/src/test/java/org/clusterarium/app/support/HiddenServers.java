@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Needed;
+import org.clusterarium.testservers.TestServer;
 
 /**
  * Empty redis-servers in a network of their own, as containers are: they reach each other at addresses that lead nowhere from here, all with the same
@@ -43,6 +44,7 @@ public final class HiddenServers implements AutoCloseable {
 
     /** @param folder for their files; its path must be short, because those of sockets are limited */
     public static HiddenServers start(Path folder, int servers) {
+        TestServer.installed("unshare");
         try {
             boolean permitted = inOwnNetwork("ip link set lo up && command -v redis-server", folder.resolve("trial"))
                             .waitFor()

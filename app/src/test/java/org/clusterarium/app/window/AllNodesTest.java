@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.clusterarium.app.support.BusyClient;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Commands that ask all nodes at once what is slow, busy or different. */
 @Tag("slow")
 class AllNodesTest {
+    @AutoClose
     private static RealCluster cluster;
+
     private static String seed;
     private static String other;
 
@@ -33,11 +35,6 @@ class AllNodesTest {
         cluster = RealCluster.start(3, 0, "--masterauth", "hunter2");
         seed = cluster.server(0).address().hostAndPort();
         other = cluster.server(1).address().hostAndPort();
-    }
-
-    @AfterAll
-    static void end() {
-        cluster.close();
     }
 
     @BeforeEach

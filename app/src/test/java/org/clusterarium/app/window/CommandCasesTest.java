@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,9 @@ class CommandCasesTest {
     private static final ServerGateway ADMIN =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
+    @AutoClose
     private static RealCluster cluster;
+
     private static String seed;
 
     @TempDir
@@ -42,7 +45,6 @@ class CommandCasesTest {
 
     @AfterAll
     static void end() {
-        cluster.close();
         ADMIN.close();
     }
 

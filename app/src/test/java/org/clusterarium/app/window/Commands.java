@@ -43,16 +43,16 @@ public final class Commands {
 
     /** What the last command wrote to its output. */
     public String out() {
-        return out.toString();
+        return out.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** What the last command wrote to its error stream. */
     public String err() {
-        return err.toString();
+        return err.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** Both, for messages of assertions. */
     public String said() {
-        return out + "" + err;
+        return out() + err();
     }
 }

@@ -16,7 +16,7 @@ import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.testservers.TestServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,17 +33,15 @@ class KeyCommandTest {
     private Path folder;
 
     private Commands commands;
+
+    @AutoClose
     private RealCluster cluster;
+
     private String seed;
 
     @BeforeEach
     void useOwnFolders() {
         commands = new Commands(folder);
-    }
-
-    @AfterEach
-    void end() {
-        cluster.close();
     }
 
     private void start(TestServer server) {

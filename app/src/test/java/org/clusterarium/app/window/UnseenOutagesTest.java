@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,11 @@ class UnseenOutagesTest {
     private final ServerGateway admin =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.REMOTE);
     private Commands commands;
+
+    @AutoClose
     private RealRedis master;
+
+    @AutoClose
     private RealRedis replica;
 
     @BeforeEach
@@ -52,7 +57,6 @@ class UnseenOutagesTest {
     @AfterEach
     void stop() {
         admin.close();
-        List.of(master, replica).forEach(RealRedis::close);
     }
 
     private String said(RealRedis server, String name, String... arguments) {

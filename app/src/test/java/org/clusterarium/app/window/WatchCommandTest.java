@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code clusterarium watch} on real servers, and the commands that read what it has recorded. */
@@ -67,6 +69,7 @@ class WatchCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
     void aFailedMasterIsAnnouncedRecordedAndServed() throws Exception {
         Commands watch = new Commands(folder);
         try (RealRedis master = RealRedis.start("--requirepass", "se same", "--repl-diskless-sync-delay", "0");
@@ -126,6 +129,7 @@ class WatchCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
     void secretsThatOthersCanReadOrThatAreMisspelledAreRefusedWithoutBeingRepeated() throws IOException {
         assertThat(commands.execute(
                         "watch",
@@ -145,6 +149,7 @@ class WatchCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the command is for a Unix shell")
     void aTestGoesToTheWebhookOfTheSystemdCredentialAndToTheCommand() throws IOException {
         secrets("webhook=" + hook("/hook"), "r--r-----");
         commands.set("CREDENTIALS_DIRECTORY", folder.toString());

@@ -16,9 +16,12 @@ import org.clusterarium.embeddednode.node.ServerKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that is full: {@code /dev/full} stands where the node is about to write. */
+@EnabledOnOs(OS.LINUX)
 class FailingDiskTest {
     private static final Path FULL = Path.of("/dev/full");
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TempFolderTest {
@@ -62,6 +64,7 @@ class TempFolderTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need special rights")
     void whatIsNotCertainlyLeftOverStays() throws Exception {
         Path beingMade = left("clusterarium-lab-1-def");
         Path another = left("somebody-else");

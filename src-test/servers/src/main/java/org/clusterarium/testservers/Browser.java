@@ -1,7 +1,6 @@
 package org.clusterarium.testservers;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** A real browser without a display and without a network. It opens a page, does what a script says, and gives its result. */
 public enum Browser {
@@ -90,10 +88,7 @@ public enum Browser {
 
     /** The program on the path; without it the test is skipped, or fails in CI. */
     public static String needed(String program) {
-        Optional<Path> found = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        Optional<Path> found = TestServer.find(program);
         Needed.that(found.isPresent(), program + " is not installed: apt-get install " + program);
         return found.orElseThrow().toString();
     }

@@ -5,14 +5,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
-/** What a test needs of the machine. Where it is missing the test is skipped with a clear message, except in CI, where it fails. */
+/** What a test needs of the machine. Where it is missing the test is skipped with a clear message, except in CI on Linux, where it fails. */
 public final class Needed {
     private Needed() {}
 
     /** @param otherwise what is missing, and what to do */
     public static void that(boolean there, String otherwise) {
-        if (!there && "true".equals(System.getenv("CI"))) {
+        if (!there && OS.LINUX.isCurrentOs() && "true".equals(System.getenv("CI"))) {
             Assertions.fail(otherwise);
         }
         Assumptions.assumeTrue(there, otherwise);

@@ -3,7 +3,9 @@ package org.clusterarium.testservers;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * A server of other people that tests run against. redis 7.0 is the one that is installed on the machine; {@code .ci/servers} unpacks the others
@@ -50,9 +52,18 @@ public enum TestServer {
 
     /** A program on the PATH; skips the test where it is missing. */
     public static String installed(String program) {
-        boolean there = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-        Needed.that(there, program + " is not installed: .ci/run has the packages that tests need");
+        Needed.that(find(program).isPresent(), program + " is not installed: .ci/run has the packages that tests need");
         return program;
+    }
+
+    /** Where a program is on the PATH. On Windows it finds none, because the tests of these programs also need signals and a Unix shell. */
+    public static Optional<Path> find(String program) {
+        if (OS.WINDOWS.isCurrentOs()) {
+            return Optional.empty();
+        }
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 }

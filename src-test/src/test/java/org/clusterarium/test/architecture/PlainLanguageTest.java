@@ -48,7 +48,7 @@ class PlainLanguageTest {
     private static List<String> problems(String... endings) throws IOException {
         List<String> problems = new ArrayList<>();
         for (Path file : Repository.files(Repository.root(), endings)) {
-            String name = Repository.root().relativize(file).toString();
+            String name = Repository.root().relativize(file).toString().replace('\\', '/');
             if (!name.contains("_zh") && !name.contains("src/test/")) {
                 problems.addAll(PlainLanguage.problems(file));
             }

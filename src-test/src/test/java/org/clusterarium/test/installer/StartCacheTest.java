@@ -13,10 +13,13 @@ import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cache of classes that {@code make-cache} leaves beside the program: it is used if it fits, and does no harm if it does not. */
 @Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launch script of Windows uses no cache")
 class StartCacheTest {
     private static final Path DIST = Repository.root().resolve("app/target/dist");
     private static final Path CACHE = Path.of("cache/cluster.aot");

@@ -17,7 +17,7 @@ import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.views.theme.Theme;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +29,7 @@ class ConnectWindowTest {
     @TempDir
     private Path folder;
 
+    @AutoClose
     private ConnectedWindow window;
 
     @BeforeEach
@@ -36,11 +37,6 @@ class ConnectWindowTest {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         window = new ConnectedWindow(folder);
-    }
-
-    @AfterEach
-    void closeTheWindow() {
-        window.close();
     }
 
     @Test

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -130,7 +132,7 @@ class KeyboardTest {
         assertThat(operations.started()).as("a second Enter applies nothing").isEmpty();
 
         focus(".hosts-tree");
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.push(KeyCode.SHORTCUT, KeyCode.ENTER);
         until(() -> !operations.started().isEmpty()
                 || window.operations().asking().get().isPresent());
     }
@@ -152,6 +154,7 @@ class KeyboardTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows opens the menu itself, but not in a headless test")
     void menusAndTooltipsNeedNoMouse() throws TimeoutException {
         robot.type(KeyCode.TAB);
         awaitFocusIn("#fleet-button");

@@ -15,7 +15,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.testservers.TestServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,7 @@ class RedisMoveTest {
     @TempDir
     private Path folder;
 
+    @AutoClose
     private RealCluster cluster;
 
     @BeforeEach
@@ -44,11 +45,6 @@ class RedisMoveTest {
             Eventually.isTrue(
                     "a replica has all data", () -> replication(replica).contains("master_link_status:up"));
         }
-    }
-
-    @AfterEach
-    void end() {
-        cluster.close();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package org.clusterarium.embeddednode.data.rdb;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.testservers.TestServer;
 
 /** A redis-server of the machine, if it has one, on a loopback port, and a client of it. */
 public final class RealServer extends BytesClient {
@@ -20,13 +20,7 @@ public final class RealServer extends BytesClient {
 
     /** Whether there is a redis-server to compare with. */
     public static boolean isInstalled() {
-        String path = System.getenv("PATH");
-        for (String folder : path == null ? new String[0] : path.split(File.pathSeparator)) {
-            if (Path.of(folder, "redis-server").toFile().canExecute()) {
-                return true;
-            }
-        }
-        return false;
+        return TestServer.find("redis-server").isPresent();
     }
 
     /** Starts a server that keeps its files in the folder. */
