@@ -189,7 +189,9 @@ final class OperationReport implements OperationListener {
         if (console.json()) {
             console.tell(() -> document(state, journal, seconds), () -> {});
         } else {
-            String mark = state.isVerified() ? "[OK]" : phase == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
+            String mark = state.isVerified()
+                    ? "[OK]"
+                    : phase == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
             boolean moves = !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
@@ -200,7 +202,9 @@ final class OperationReport implements OperationListener {
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
             console.printf("%s %s in %.2f s.%n", mark, what, seconds);
             if (phase == OperationPhase.DONE) {
-                texts(state.doubts()).stream().limit(MAX_DOUBTS).forEach(doubt -> console.println("Not verified: " + doubt + "."));
+                texts(state.doubts()).stream()
+                        .limit(MAX_DOUBTS)
+                        .forEach(doubt -> console.println("Not verified: " + doubt + "."));
                 texts(state.checks()).forEach(check -> console.println("Checked: " + check + "."));
             }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {

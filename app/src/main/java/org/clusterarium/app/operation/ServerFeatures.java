@@ -1,6 +1,5 @@
 package org.clusterarium.app.operation;
 
-import org.clusterarium.app.servers.survey.KeyFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.clusterarium.app.servers.survey.KeyFormat;
 import org.clusterarium.app.servers.survey.MasterProbes;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.WriteCheck;

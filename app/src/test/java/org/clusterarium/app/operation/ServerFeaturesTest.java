@@ -27,7 +27,8 @@ class ServerFeaturesTest {
                 pair("cluster-node-timeout", "2000"),
                 pair("databases", "16"),
                 NodeReply.Text.of(commands),
-                new NodeReply.Sequence(List.of())));
+                new NodeReply.Sequence(List.of()),
+                new NodeReply.Nothing()));
     }
 
     private static NodeReply pair(String name, String value) {

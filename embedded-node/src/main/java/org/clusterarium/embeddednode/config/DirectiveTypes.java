@@ -2,6 +2,8 @@ package org.clusterarium.embeddednode.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
+import org.clusterarium.model.parse.ConfigValue;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of values (createBoolConfig, createIntConfig, createEnumConfig, createStringConfig of config.c). */
@@ -67,36 +69,18 @@ final class DirectiveTypes {
         @Override
         Long parse(List<String> arguments, @Nullable Long earlier) throws ConfigException {
             String text = arguments.get(0).toLowerCase(Locale.ROOT);
-            int digits = 0;
-            while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
-                digits++;
-            }
-            try {
-                long factor = factor(text.substring(digits));
-                return inRange(Math.multiplyExact(Long.parseLong(text.substring(0, digits)), factor), least, most);
-            } catch (NumberFormatException | ArithmeticException e) {
+            OptionalLong bytes = ConfigValue.bytes(text);
+            if (bytes.isEmpty()) {
                 throw new ConfigException("argument must be a memory value");
             }
-        }
-
-        private static long factor(String unit) {
-            return switch (unit) {
-                case "", "b" -> 1;
-                case "k" -> 1000;
-                case "kb" -> KIBI;
-                case "m" -> 1000 * 1000;
-                case "mb" -> KIBI * KIBI;
-                case "g" -> 1000L * 1000 * 1000;
-                case "gb" -> KIBI * KIBI * KIBI;
-                default -> throw new NumberFormatException(unit);
-            };
+            return inRange(bytes.getAsLong(), least, most);
         }
 
         @Override
         String written(Long value) {
             String[] units = {"gb", "mb", "kb"};
             for (String unit : units) {
-                long factor = factor(unit);
+                long factor = ConfigValue.bytes("1" + unit).orElseThrow();
                 if (value >= factor && value % factor == 0) {
                     return value / factor + unit;
                 }

@@ -29,6 +29,7 @@ public final class AclRights {
             "restore-asking",
             "scan",
             "select",
+            "type",
             "watch");
 
     /** Carries nothing out. It is the only script that a read-only connection may run. */
@@ -95,6 +96,7 @@ public final class AclRights {
             "slaveof no one",
             "subscribe " + SentinelChannels.HELLO,
             "sync",
+            "type ~",
             "unwatch",
             "watch ~");
 
@@ -125,10 +127,12 @@ public final class AclRights {
             "function list",
             "info",
             "migrate 127.0.0.1 1 ~ 0 1",
+            "pttl ~",
             "replicaof value value",
             "restore ~ 0 value",
             "restore-asking ~ 0 value",
-            "scan 0");
+            "scan 0",
+            "type ~");
 
     private AclRights() {}
 

@@ -183,7 +183,8 @@ public final class CommandPolicy {
             "ZREM");
 
     /** Questions whose answer grows with what clients do. */
-    private static final Set<String> GROWING = Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
+    private static final Set<String> GROWING =
+            Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
 
     private CommandPolicy() {}
 

@@ -1,13 +1,13 @@
 package org.clusterarium.model.operation;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.plan.Plan.PlanKind;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Values of configuration options, as users write them and as CONFIG GET returns them. */
 public final class ConfigValue {
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})([kmg]?)(b?)");
+    private static final Pattern SIZE = Pattern.compile("([0-9]+)([kmg]?)(b?)");
 
     private ConfigValue() {}
 
@@ -19,7 +19,7 @@ public final class ConfigValue {
      * @return bytes; empty if it is no size, or does not fit 63 bits
      */
     public static OptionalLong bytes(String text) {
-        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return OptionalLong.empty();
         }
@@ -27,8 +27,11 @@ public final class ConfigValue {
         for (int power = size.group(2).isEmpty() ? 0 : "kmg".indexOf(size.group(2)) + 1; power > 0; power--) {
             unit *= size.group(3).isEmpty() ? 1_000 : 1_024;
         }
-        long number = Long.parseLong(size.group(1));
-        return number > Long.MAX_VALUE / unit ? OptionalLong.empty() : OptionalLong.of(number * unit);
+        try {
+            return OptionalLong.of(Math.multiplyExact(Long.parseLong(size.group(1)), unit));
+        } catch (NumberFormatException | ArithmeticException tooLarge) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Whether two values differ only in blanks and in the units of sizes, or in the case of a keyword such as {@code YES}. */

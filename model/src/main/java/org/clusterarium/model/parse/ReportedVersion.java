@@ -1,8 +1,8 @@
 package org.clusterarium.model.parse;
 
-import java.util.function.BiPredicate;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -248,7 +248,8 @@ public enum PlanObstacle {
     HIDES_ITS_VIEW("node {0} does not tell how it sees the cluster: {1}"),
     BUS_IS_DEAF("node {0} does not hear what node {1} says of itself: does the cluster bus between them work?"),
     REFUSES("node {0} refuses {1}: {2}"),
-    CHECKED_KEYS("the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
+    CHECKED_KEYS(
+            "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
     CHECKED_REPLICAS("the new masters and their replicas have refused no key"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
@@ -265,14 +266,18 @@ public enum PlanObstacle {
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Clients may have deleted some, or they have expired"),
-    CHECK_NAMES_MISSING("{0} of {1} keys that were looked up by name are missing, such as {2}. Clients may have deleted them"),
+    CHECK_NAMES_MISSING(
+            "{0} of {1} keys that were looked up by name are missing, such as {2}. Clients may have deleted them"),
     CHECK_OTHER_VALUE("{0} does not report the value that was set for {1}"),
-    KEYS_LOST("keys of type {0} were lost on their way: all {1} that were looked up by name are missing, such as {2}. Do not move more keys before you know why"),
-    COMMANDS_REFUSED("node {0} has refused {1} commands that brought keys (unexpected_error_replies). It lacks these keys. Read the CRITICAL lines in its log"),
+    KEYS_LOST(
+            "keys of type {0} were lost on their way: all {1} that were looked up by name are missing, such as {2}. Do not move more keys before you know why"),
+    COMMANDS_REFUSED(
+            "node {0} has refused {1} commands that brought keys (unexpected_error_replies). It lacks these keys. Read the CRITICAL lines in its log"),
     NOT_CHANGED("{0} has answered OK, but does not show the change"),
     PROBE_REFUSED("node {0} does not take a test key in the format of node {1}, so no key was moved: {2}"),
     PROBE_DROPPED("it has answered OK, but does not have the key"),
-    REPLICA_TOO_OLD("Keys of {0} ({1}) would not reach the replica {2} ({3}), because it cannot read their format. Upgrade this replica first"),
+    REPLICA_TOO_OLD(
+            "Keys of {0} ({1}) would not reach the replica {2} ({3}), because it cannot read their format. Upgrade this replica first"),
     SEES_OTHERWISE("it changed its view of the slots again"),
     NOT_ACCEPTED(
             "node {0} is not known to {1} yet: either it was removed less than a minute ago, or its cluster bus does not answer"),

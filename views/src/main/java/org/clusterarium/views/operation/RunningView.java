@@ -1,6 +1,5 @@
 package org.clusterarium.views.operation;
 
-import org.clusterarium.model.operation.OperationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
@@ -108,9 +108,11 @@ final class RunningView extends VBox {
         Plan plan = operation.progress().state().operation().plan();
         OperationWords words = context.words(plan);
         OperationPhase now = operation.phase();
-        boolean isInDoubt = now == OperationPhase.DONE && !operation.progress().state().isVerified();
+        boolean isInDoubt =
+                now == OperationPhase.DONE && !operation.progress().state().isVerified();
         Tone tone = isInDoubt ? Tone.WARN : tone(now);
-        phase.setText(words.get(isInDoubt ? "phase.unverified" : "phase." + now.name().toLowerCase(Locale.ROOT)));
+        phase.setText(
+                words.get(isInDoubt ? "phase.unverified" : "phase." + now.name().toLowerCase(Locale.ROOT)));
         phase.setTone(tone);
         title.setText(words.kind(plan));
         bar.setProgress(operation.fraction());
@@ -207,7 +209,8 @@ final class RunningView extends VBox {
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
         OperationState state = operation.progress().state();
         boolean isDone = state.phase() == OperationPhase.DONE;
-        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone + (isDone ? state.operation().id() : "");
+        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone
+                + (isDone ? state.operation().id() : "");
         if (wanted.equals(notes.getUserData())) {
             return;
         }
@@ -242,7 +245,11 @@ final class RunningView extends VBox {
 
     private HBox verification(OperationWords words, OperationState state) {
         if (!state.isVerified()) {
-            return note(Tone.WARN, "mdi2a-alert", "", words.get("running.unverified", words.reason(state.doubts().getFirst())));
+            return note(
+                    Tone.WARN,
+                    "mdi2a-alert",
+                    "",
+                    words.get("running.unverified", words.reason(state.doubts().getFirst())));
         }
         List<String> checks = state.checks().stream().map(words::reason).toList();
         return note(Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", String.join("; ", checks)));

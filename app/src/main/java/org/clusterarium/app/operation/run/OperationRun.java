@@ -1,7 +1,5 @@
 package org.clusterarium.app.operation.run;
 
-import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.operation.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +29,9 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Risk;
@@ -120,7 +120,8 @@ public final class OperationRun implements AutoCloseable {
             for (OperationStep step : state.steps(StepStatus.BEGUN)) {
                 if (step.move().isPresent()) {
                     // names and numbers of its keys ended with the process
-                    OperationEvent doubt = new OperationEvent.Verified(step.number(), Verification.unverified(PlanObstacle.CHECK_INTERRUPTED));
+                    OperationEvent doubt = new OperationEvent.Verified(
+                            step.number(), Verification.unverified(PlanObstacle.CHECK_INTERRUPTED));
                     journal.owe(doubt, System.currentTimeMillis());
                     state = state.after(doubt);
                 }

@@ -1,9 +1,5 @@
 package org.clusterarium.app.operation.run;
 
-import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.operation.Verification;
-import org.clusterarium.app.operation.verify.ServerReader;
-import org.clusterarium.app.operation.verify.ReadBack;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Map;
@@ -17,6 +13,8 @@ import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.step.Step;
 import org.clusterarium.app.operation.step.StepContext;
+import org.clusterarium.app.operation.verify.ReadBack;
+import org.clusterarium.app.operation.verify.ServerReader;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -25,6 +23,8 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -217,7 +217,9 @@ public final class OperationRunner {
         context.follow(state, inbox::add);
         Step step = Step.of(context, planned);
         if (!(planned instanceof PlanStep.MoveSlots)) {
-            readBacks.put(number, new ReadBack(new ServerReader(context.gateway(), context.routes()), context.now(), planned));
+            readBacks.put(
+                    number,
+                    new ReadBack(new ServerReader(context.gateway(), context.routes()), context.now(), planned));
         }
         step.begin();
         running.put(number, step);

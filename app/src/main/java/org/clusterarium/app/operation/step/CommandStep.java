@@ -49,7 +49,7 @@ final class CommandStep extends NodeStep {
                 context,
                 context.routes().addressOf(step.node()),
                 ServerRole.becomeMaster(),
-                List.of("replicaof"),
+                List.of("replicaof", "info"),
                 reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), said(reply)));
     }
 

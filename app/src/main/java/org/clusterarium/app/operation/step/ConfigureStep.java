@@ -17,7 +17,7 @@ final class ConfigureStep extends NodeStep {
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.at(step.node(), "config|set");
+        rights.at(step.node(), "config|set", "config|get");
     }
 
     @Override

@@ -71,14 +71,16 @@ final class ImportStep extends NodeStep {
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.viewOfAll().at(step.source(), "scan", "migrate").database(step.source(), step.database());
+        rights.viewOfAll()
+                .at(step.source(), "scan", "migrate", "type", "pttl")
+                .database(step.source(), step.database());
         if (!replaces) {
             rights.at(step.source(), "dump");
         }
         String restore = isSourceClustered() ? "restore-asking" : "restore";
         for (ClusterNode master : context().now().masters()) {
             if (!master.slots().isEmpty()) {
-                rights.at(master.id(), "select", restore).database(addressOf(master.id()), step.into());
+                rights.at(master.id(), "select", "type", restore).database(addressOf(master.id()), step.into());
                 if (!replaces) {
                     rights.at(master.id(), "dump", "exists");
                 }

@@ -25,7 +25,7 @@ final class PreferStep extends NodeStep {
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.at(step.replica(), "config|set", "config|rewrite");
+        rights.at(step.replica(), "config|set", "config|get", "config|rewrite");
     }
 
     @Override

@@ -54,6 +54,11 @@ final class VerifiedMoveStep extends NodeStep {
     @Override
     public void needs(RequiredRights rights) {
         part(move.slots()).needs(rights);
+        rights.at(move.source(), "info", "cluster|countkeysinslot", "cluster|getkeysinslot", "type", "pttl")
+                .allDatabases(move.source())
+                .at(move.target(), "info", "cluster|countkeysinslot", "type")
+                .allDatabases(move.target())
+                .atEach(replicas(), "info");
     }
 
     @Override
@@ -106,13 +111,23 @@ final class VerifiedMoveStep extends NodeStep {
     }
 
     private MoveCheck check(SlotSet slots) {
-        return new MoveCheck(reader, new SlotMove(move.source(), move.target(), slots), context().capabilities().databases());
+        return new MoveCheck(
+                reader,
+                new SlotMove(move.source(), move.target(), slots),
+                context().capabilities().databases());
     }
 
     private void probe() {
-        Optional<Reason> refusal = context().capabilities().format(move.source()).known()
+        Optional<Reason> refusal = context()
+                .capabilities()
+                .format(move.source())
+                .known()
                 .flatMap(format -> new FormatProbe(reader, move)
-                        .refusal(format.written(), isAtomic() ? "RESTORE" : "RESTORE-ASKING", replicas(), context().behind));
+                        .refusal(
+                                format.written(),
+                                isAtomic() ? "RESTORE" : "RESTORE-ASKING",
+                                replicas(),
+                                context().behind));
         if (refusal.isPresent()) {
             throw new RefusedException(refusal.get().text(), refusal.get());
         }
@@ -133,10 +148,11 @@ final class VerifiedMoveStep extends NodeStep {
         Step part = ended.join();
         List<Verification> found = check.after(part.isComplete());
         context().inbox().execute(() -> results.addAll(found));
-        Optional<Reason> failure = part.failure().or(() -> found.stream()
-                .filter(result -> result.outcome() == Verification.Outcome.FAILED)
-                .map(Verification::what)
-                .findFirst());
+        Optional<Reason> failure = part.failure()
+                .or(() -> found.stream()
+                        .filter(result -> result.outcome() == Verification.Outcome.FAILED)
+                        .map(Verification::what)
+                        .findFirst());
         if (failure.isPresent()) {
             throw new RefusedException(failure.get().text(), failure.get());
         }

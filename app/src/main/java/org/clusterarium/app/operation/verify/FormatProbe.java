@@ -1,11 +1,11 @@
 package org.clusterarium.app.operation.verify;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -68,7 +68,8 @@ public final class FormatProbe {
     private Optional<Reason> restore(int format, String command) {
         ClusterNode target = reader.itself(move.target());
         SlotSet own = target.slots().minus(target.markedSlots());
-        OptionalInt slot = (own.isEmpty() ? move.slots().minus(target.markedSlots()) : own).stream().findFirst();
+        OptionalInt slot = (own.isEmpty() ? move.slots().minus(target.markedSlots()) : own)
+                .stream().findFirst();
         if (slot.isEmpty()) {
             return Optional.empty();
         }
@@ -78,8 +79,10 @@ public final class FormatProbe {
         if (!mayDelete(reader.send(address, 0, List.of(delete)).getFirst())) {
             return Optional.empty();
         }
-        NodeCommand restore = NodeCommand.of((Object) command, key, TTL_MILLIS, DumpPayload.ofText(new byte[] {'1'}, format));
-        List<NodeCommand> commands = own.isEmpty() ? whileImporting(slot.getAsInt(), restore, delete) : List.of(restore, delete);
+        NodeCommand restore =
+                NodeCommand.of((Object) command, key, TTL_MILLIS, DumpPayload.ofText(new byte[] {'1'}, format));
+        List<NodeCommand> commands =
+                own.isEmpty() ? whileImporting(slot.getAsInt(), restore, delete) : List.of(restore, delete);
         List<NodeReply> replies = reader.send(address, 0, commands);
         return judge(replies.get(commands.indexOf(restore)), replies.get(commands.indexOf(delete)));
     }
@@ -92,7 +95,8 @@ public final class FormatProbe {
     private List<NodeCommand> whileImporting(int slot, NodeCommand restore, NodeCommand delete) {
         String number = Integer.toString(slot);
         return List.of(
-                NodeCommand.of("CLUSTER", "SETSLOT", number, "IMPORTING", move.source().value()),
+                NodeCommand.of(
+                        "CLUSTER", "SETSLOT", number, "IMPORTING", move.source().value()),
                 ASKING,
                 restore,
                 ASKING,
@@ -105,7 +109,8 @@ public final class FormatProbe {
             boolean isMissing = deleted instanceof NodeReply.Whole keys && keys.value() == 0;
             return isMissing ? Optional.of(Reason.of(PlanObstacle.PROBE_DROPPED)) : Optional.empty();
         }
-        return Optional.of(Reason.said(restored)).filter(any -> CANNOT_RESTORE.matcher(restored.complaint()).find());
+        return Optional.of(Reason.said(restored))
+                .filter(any -> CANNOT_RESTORE.matcher(restored.complaint()).find());
     }
 
     /** A name in this slot that no client uses. */
@@ -114,6 +119,7 @@ public final class FormatProbe {
         while (HashSlot.of(Integer.toString(tag).getBytes(StandardCharsets.US_ASCII)) != slot) {
             tag++;
         }
-        return "clusterarium:probe:{" + tag + "}:" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        return "clusterarium:probe:{" + tag + "}:"
+                + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 }

@@ -56,8 +56,9 @@ record KeySample(List<Key> keys) {
 
     /** Only the keys of these slots. */
     KeySample in(SlotSet slots) {
-        return new KeySample(
-                keys.stream().filter(key -> slots.contains(HashSlot.of(key.name()))).toList());
+        return new KeySample(keys.stream()
+                .filter(key -> slots.contains(HashSlot.of(key.name())))
+                .toList());
     }
 
     /**
@@ -70,9 +71,14 @@ record KeySample(List<Key> keys) {
         List<Key> missing = new ArrayList<>();
         keys.stream().collect(Collectors.groupingBy(database)).forEach((number, asked) -> {
             List<NodeReply> types = reader.require(
-                    server, number, asked.stream().map(key -> NodeCommand.ofKey("TYPE", key.name())).toList());
+                    server,
+                    number,
+                    asked.stream()
+                            .map(key -> NodeCommand.ofKey("TYPE", key.name()))
+                            .toList());
             IntStream.range(0, asked.size())
-                    .filter(i -> types.get(i).exact().equals("none") && !asked.get(i).mayHaveExpired())
+                    .filter(i ->
+                            types.get(i).exact().equals("none") && !asked.get(i).mayHaveExpired())
                     .forEach(i -> missing.add(asked.get(i)));
         });
         return missing;
@@ -87,10 +93,14 @@ record KeySample(List<Key> keys) {
         Map<String, List<Key>> byType = missing.stream().collect(Collectors.groupingBy(Key::type));
         for (List<Key> lost : byType.values()) {
             String type = lost.getFirst().type();
-            boolean isAll = lost.size() == keys.stream().filter(key -> key.type().equals(type)).count();
+            boolean isAll = lost.size()
+                    == keys.stream().filter(key -> key.type().equals(type)).count();
             if (hasShrunk && isAll && lost.size() >= MIN_LOST) {
                 return Optional.of(Verification.failed(
-                        PlanObstacle.KEYS_LOST, type, lost.size(), KeyName.of(lost.getFirst().name())));
+                        PlanObstacle.KEYS_LOST,
+                        type,
+                        lost.size(),
+                        KeyName.of(lost.getFirst().name())));
             }
         }
         return missing.stream()

@@ -1,7 +1,7 @@
 package org.clusterarium.app.operation.verify;
 
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,8 @@ public final class MoveCheck {
         for (Map.Entry<SlotPlace, Long> place : counts.entrySet()) {
             keys += place.getValue();
             if (keys >= FIRST_PART_KEYS) {
-                return move.slots().and(SlotSet.of(new SlotRange(0, place.getKey().slot())));
+                return move.slots()
+                        .and(SlotSet.of(new SlotRange(0, place.getKey().slot())));
             }
         }
         return move.slots();
@@ -118,7 +119,9 @@ public final class MoveCheck {
                 .filter(place -> !open.contains(place.slot()))
                 .collect(Collectors.groupingBy(SlotPlace::database))
                 .forEach((database, places) -> {
-                    List<NodeCommand> lists = places.stream().map(place -> place.list(SAMPLED_NAMES / taken)).toList();
+                    List<NodeCommand> lists = places.stream()
+                            .map(place -> place.list(SAMPLED_NAMES / taken))
+                            .toList();
                     List<byte[]> names = reader.require(source, database, lists).stream()
                             .flatMap(reply -> reply.texts().stream())
                             .toList();
@@ -140,11 +143,14 @@ public final class MoveCheck {
             if (isComplete && !arrived.equals(move.slots())) {
                 return Verification.failed(PlanObstacle.NOT_CHANGED, move.target());
             }
-            return arrived.isEmpty() ? Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L) : unprepared.orElseGet(() -> compareKeys(arrived));
+            return arrived.isEmpty()
+                    ? Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L)
+                    : unprepared.orElseGet(() -> compareKeys(arrived));
         }));
         RefusedCommands counters = refusals;
         if (counters != null && mayHaveKeys()) {
-            results.add(ServerReader.attempt(() -> counters.check().orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
+            results.add(ServerReader.attempt(
+                    () -> counters.check().orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
         }
         return results;
     }
@@ -157,13 +163,16 @@ public final class MoveCheck {
         if (before == 0) {
             return Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L);
         }
-        long now = count(move.target(), arrived).values().stream().mapToLong(Long::longValue).sum();
+        long now = count(move.target(), arrived).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
         KeySample names = sample.in(arrived);
         List<KeySample.Key> missing =
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
         return names.judge(missing, now + missing.size() / 2 < before)
                 .orElseGet(() -> now >= before || now + expired() - expiredBefore >= before
-                        ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long) names.keys().size())
+                        ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
+                                names.keys().size())
                         : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
     }
 

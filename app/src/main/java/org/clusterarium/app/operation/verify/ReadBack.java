@@ -1,16 +1,16 @@
 package org.clusterarium.app.operation.verify;
 
-import org.clusterarium.model.parse.ConfigValue;
-import java.util.function.Supplier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.clusterarium.app.operation.ServerFeatures;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -62,25 +62,44 @@ public final class ReadBack {
      */
     public Verification check(long sentKeys) {
         return ServerReader.attempt(() -> switch (step) {
-            case PlanStep.AddSlots _, PlanStep.ClaimSlots _, PlanStep.YieldSlots _, PlanStep.CloseSlots _, PlanStep.DeleteSlots _,
-                    PlanStep.Meet _, PlanStep.AwaitAgreement _, PlanStep.Forget _ -> VIEWS;
-            case PlanStep.Failover _, PlanStep.AwaitReplica _, PlanStep.AwaitReturn _, PlanStep.VerifyRestart _,
-                    PlanStep.AwaitClients _, PlanStep.HandOver _ -> ROLES;
+            case PlanStep.AddSlots _,
+                    PlanStep.ClaimSlots _,
+                    PlanStep.YieldSlots _,
+                    PlanStep.CloseSlots _,
+                    PlanStep.DeleteSlots _,
+                    PlanStep.Meet _,
+                    PlanStep.AwaitAgreement _,
+                    PlanStep.Forget _ -> VIEWS;
+            case PlanStep.Failover _,
+                    PlanStep.AwaitReplica _,
+                    PlanStep.AwaitReturn _,
+                    PlanStep.VerifyRestart _,
+                    PlanStep.AwaitClients _,
+                    PlanStep.HandOver _ -> ROLES;
             case PlanStep.Shutdown _ -> Verification.passed(PlanObstacle.CHECKED_GONE);
             case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(PlanObstacle.CHECKED_BACKUP);
             case PlanStep.MoveKeys moved -> closed(moved.source(), moved.slots());
             case PlanStep.DeleteCopies deleted -> closed(deleted.node(), deleted.slots());
-            case PlanStep.DropCopies dropped -> shows(info(dropped.node()).keys() == 0, dropped.node(), Verification.passed(PlanObstacle.CHECKED_CLEAN));
+            case PlanStep.DropCopies dropped ->
+                shows(
+                        info(dropped.node()).keys() == 0,
+                        dropped.node(),
+                        Verification.passed(PlanObstacle.CHECKED_CLEAN));
             case PlanStep.SetConfigEpoch epoch -> hasEpoch(epoch.node());
             case PlanStep.Replicate replicate -> shows(follows(replicate), replicate.node(), ROLES);
-            case PlanStep.Detach detach -> shows(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
+            case PlanStep.Detach detach ->
+                shows(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
             case PlanStep.Reset reset -> shows(isReset(reset), reset.node(), VIEWS);
-            case PlanStep.CopyFunctions copy -> shows(
-                    functions(copy.node()).entrySet().containsAll(functions(copy.source()).entrySet()),
-                    copy.node(),
-                    Verification.passed(PlanObstacle.CHECKED_FUNCTIONS));
+            case PlanStep.CopyFunctions copy ->
+                shows(
+                        functions(copy.node())
+                                .entrySet()
+                                .containsAll(functions(copy.source()).entrySet()),
+                        copy.node(),
+                        Verification.passed(PlanObstacle.CHECKED_FUNCTIONS));
             case PlanStep.Configure set -> setting(set.node(), set.parameter(), set.value());
-            case SentinelStep.Prefer prefer -> setting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
+            case SentinelStep.Prefer prefer ->
+                setting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
             case SentinelStep other -> sentinels.check(other);
             case PlanStep.ImportKeys _ -> imported.get();
             case PlanStep.RestoreData _ -> restored(sentKeys);
@@ -97,7 +116,10 @@ public final class ReadBack {
     }
 
     private Verification closed(NodeId node, SlotSet slots) {
-        return shows(reader.itself(node).markedSlots().and(slots).isEmpty(), node, Verification.passed(PlanObstacle.CHECKED_CLEAN));
+        return shows(
+                reader.itself(node).markedSlots().and(slots).isEmpty(),
+                node,
+                Verification.passed(PlanObstacle.CHECKED_CLEAN));
     }
 
     /** A node that knows others refuses an epoch. The cluster then gives it one by itself, unless it becomes a replica. */
@@ -125,7 +147,8 @@ public final class ReadBack {
 
     private Map<String, String> functions(NodeId node) {
         NodeAddress address = reader.routes().addressOf(node);
-        NodeReply reply = reader.send(address, 0, List.of(ServerFeatures.LIBRARIES)).getFirst();
+        NodeReply reply =
+                reader.send(address, 0, List.of(ServerFeatures.LIBRARIES)).getFirst();
         if (!reply.answered()) {
             throw new ServerReader.NoAnswer(address, reply);
         }
@@ -151,17 +174,19 @@ public final class ReadBack {
 
     private Verification imported(PlanStep.ImportKeys step, KeySample sample) {
         List<KeySample.Key> missing = before.owners().stream()
-                .flatMap(master -> sample.in(master.slots())
+                .flatMap(master -> sample
+                        .in(master.slots())
                         .missingAt(reader, reader.routes().addressOf(master.id()), key -> step.into())
                         .stream())
                 .toList();
-        return sample.judge(missing, true)
-                .orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long) sample.keys().size()));
+        return sample.judge(missing, true).orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long)
+                sample.keys().size()));
     }
 
     private Verification restored(long sentKeys) {
         List<ClusterNode> masters = before.has(Capability.SLOTS) ? before.owners() : before.masters();
-        long keys = masters.stream().mapToLong(master -> info(master.id()).keys()).sum();
+        long keys =
+                masters.stream().mapToLong(master -> info(master.id()).keys()).sum();
         return keys >= sentKeys
                 ? Verification.passed(PlanObstacle.CHECKED_RESTORE, sentKeys)
                 : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys);

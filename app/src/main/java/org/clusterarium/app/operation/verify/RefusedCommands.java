@@ -52,7 +52,8 @@ final class RefusedCommands {
         }
         Verification result = compare(master, masterBefore, now);
         for (Map.Entry<NodeId, InfoReply> replica : replicasBefore.entrySet()) {
-            result = result.or(awaitOffset(replica.getKey(), now.number("master_repl_offset").orElse(0))
+            result = result.or(awaitOffset(
+                            replica.getKey(), now.number("master_repl_offset").orElse(0))
                     .map(info -> compare(replica.getKey(), replica.getValue(), info))
                     .orElse(Verification.unverified(PlanObstacle.CHECK_REPLICA_BEHIND, replica.getKey())));
         }

@@ -1,12 +1,12 @@
 package org.clusterarium.app.operation.verify;
 
-import org.clusterarium.model.parse.ConfigValue;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
@@ -28,13 +28,17 @@ final class SentinelReadBack {
     Verification check(SentinelStep step) {
         return switch (step) {
             case SentinelStep.FailOver _, SentinelStep.Restart _, SentinelStep.Prefer _ -> PASSED;
-            case SentinelStep.Monitor added -> shows(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
-            case SentinelStep.Remove removed -> shows(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
+            case SentinelStep.Monitor added ->
+                shows(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
+            case SentinelStep.Remove removed ->
+                shows(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
             case SentinelStep.Reset reset -> shows(wasReset(reset), reset.sentinel());
-            case SentinelStep.Set set -> field(set.sentinel(), set.name(), set.option())
-                    .filter(value -> ConfigValue.areSame(value, set.value()))
-                    .map(same -> PASSED)
-                    .orElse(Verification.unverified(PlanObstacle.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
+            case SentinelStep.Set set ->
+                field(set.sentinel(), set.name(), set.option())
+                        .filter(value -> ConfigValue.areSame(value, set.value()))
+                        .map(same -> PASSED)
+                        .orElse(Verification.unverified(
+                                PlanObstacle.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
         };
     }
 
@@ -46,8 +50,8 @@ final class SentinelReadBack {
     private boolean wasReset(SentinelStep.Reset step) {
         Optional<String> age = field(step.sentinel(), step.name(), "role-reported-time");
         long stepMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        return age.filter(millis -> millis.matches("[0-9]{1,18}")
-                        && Long.parseLong(millis) <= stepMillis + CLOCK_TOLERANCE_MILLIS)
+        return age.filter(millis ->
+                        millis.matches("[0-9]{1,18}") && Long.parseLong(millis) <= stepMillis + CLOCK_TOLERANCE_MILLIS)
                 .isPresent();
     }
 
@@ -58,7 +62,9 @@ final class SentinelReadBack {
     private Optional<Map<String, NodeReply>> master(NodeAddress sentinel, String name) {
         return reader.require(sentinel, NodeCommand.of("SENTINEL", "MASTERS")).items().stream()
                 .map(NodeReply::fields)
-                .filter(fields -> fields.getOrDefault("name", new NodeReply.Nothing()).exact().equals(name))
+                .filter(fields -> fields.getOrDefault("name", new NodeReply.Nothing())
+                        .exact()
+                        .equals(name))
                 .findFirst();
     }
 }

@@ -1,10 +1,9 @@
 package org.clusterarium.app.operation.verify;
 
-import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
-import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -12,6 +11,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;

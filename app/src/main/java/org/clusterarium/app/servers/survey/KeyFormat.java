@@ -1,16 +1,16 @@
 package org.clusterarium.app.servers.survey;
 
-import java.util.function.BiPredicate;
-import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
@@ -32,7 +32,8 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
     public static KeyFormat of(InfoReply info, NodeReply dump) {
         Optional<ReportedVersion> version = ReportedVersion.of(info);
         // the Java node reads newer formats than it writes
-        boolean isOurs = version.filter(own -> own.product() == ReportedVersion.Product.CLUSTERARIUM).isPresent();
+        boolean isOurs = version.filter(own -> own.product() == ReportedVersion.Product.CLUSTERARIUM)
+                .isPresent();
         return new KeyFormat(
                 version,
                 dump instanceof NodeReply.Text payload && !isOurs
@@ -62,7 +63,11 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
             KeyFormat reader = formats.getOrDefault(target, UNKNOWN);
             if (reader.cannotRead(writer, RdbVersions::takesKeysOf)) {
                 throw new RefusedException(
-                        PlanObstacle.KEYS_TOO_NEW, source.hostAndPort(), writer.name(), target.hostAndPort(), reader.name());
+                        PlanObstacle.KEYS_TOO_NEW,
+                        source.hostAndPort(),
+                        writer.name(),
+                        target.hostAndPort(),
+                        reader.name());
             }
         }
     }

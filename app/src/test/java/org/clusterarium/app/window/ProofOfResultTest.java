@@ -1,0 +1,231 @@
+package org.clusterarium.app.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.LyingProxy;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An operation ends with [OK] only if the servers show its result. */
+@Tag("slow")
+class ProofOfResultTest {
+    /** Hash tags of the slots 0 and 1, which the first master has. */
+    private static final List<String> TAGS = List.of("{3560}", "{22179}");
+
+    private static final int KEYS_PER_SLOT = 60;
+
+    private final Path folder;
+    private final Commands commands;
+
+    ProofOfResultTest(@TempDir Path folder) {
+        this.folder = folder;
+        commands = new Commands(folder);
+    }
+
+    private static NodeReply send(NodeAddress server, String line) throws Exception {
+        try (OperatorConnection connection = new OperatorConnection(server)) {
+            return connection.call(NodeCommand.of((Object[]) line.split(" ")));
+        }
+    }
+
+    private static void fill(NodeAddress server) throws Exception {
+        for (String tag : TAGS) {
+            for (int i = 0; i < KEYS_PER_SLOT; i++) {
+                assertThat(send(server, "HSET " + tag + i + " number " + i).isOk())
+                        .isTrue();
+            }
+        }
+    }
+
+    private static long keys(NodeAddress server) throws Exception {
+        return ((NodeReply.Whole) send(server, "DBSIZE")).value();
+    }
+
+    /** @param line with {0}, {1} … for the addresses */
+    private int run(String line, List<NodeAddress> servers, List<String> more) {
+        String filled = line;
+        for (int i = 0; i < servers.size(); i++) {
+            filled = filled.replace("{" + i + "}", servers.get(i).hostAndPort());
+        }
+        List<String> words = new ArrayList<>(List.of(filled.split(" ")));
+        words.add("--yes");
+        words.addAll(more);
+        return commands.execute(words.toArray(String[]::new));
+    }
+
+    private int reshard(List<NodeAddress> servers, List<String> more) {
+        return run("cluster reshard {0} --to {1} --slot-ranges 0-9", servers, more);
+    }
+
+    private void assertNotOkIfDropped(String dropped, String line, List<NodeAddress> servers) throws Exception {
+        try (LyingProxy proxy = new LyingProxy(dropped)) {
+            run(line, servers, proxy.before(servers));
+
+            assertThat(proxy.dropped()).as(commands.said()).isPositive();
+            assertThat(commands.said()).doesNotContain("[OK]");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7", "REDIS_8_6", "VALKEY_9"})
+    void aMoveSaysWhatItHasCheckedAndLeavesNoTestKey(TestServer server) throws Exception {
+        try (RealCluster cluster = RealCluster.start(server, 3, 3)) {
+            List<NodeAddress> servers = cluster.addresses();
+            fill(servers.get(0));
+
+            assertThat(reshard(servers, List.of())).as(commands.said()).isZero();
+
+            assertThat(commands.out())
+                    .contains(
+                            "[OK] 10 slots with 120 keys moved",
+                            "as many keys as the old ones had (120), and all keys that were looked up by name (120)",
+                            "their replicas have refused no key");
+            assertThat(keys(servers.get(1))).isEqualTo(120);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REDIS_7, RESTORE-ASKING, cluster reshard {0} --to {1} --slot-ranges 0-9",
+        "REDIS_7, CLUSTER SETSLOT \\d+ NODE, cluster reshard {0} --to {1} --slot-ranges 0-9",
+        "REDIS_8_6, CLUSTER MIGRATION IMPORT, cluster reshard {0} --to {1} --slot-ranges 0-9",
+        "VALKEY_9, CLUSTER MIGRATESLOTS, cluster reshard {0} --to {1} --slot-ranges 0-9",
+        "REDIS_7, CONFIG SET, cluster set-config {0} maxmemory=1gb",
+        "REDIS_7, CLUSTER REPLICATE, cluster replicate {0} {3} --master-id {2}",
+        "REDIS_7, CLUSTER RESET, cluster remove-node {0} {3}"
+    })
+    void aDroppedCommandOfAClusterIsNoticed(TestServer server, String dropped, String line) throws Exception {
+        try (RealCluster cluster = RealCluster.start(server, 3, line.contains("{3}") ? 1 : 0)) {
+            fill(cluster.addresses().get(0));
+
+            assertNotOkIfDropped(dropped, line, cluster.addresses());
+        }
+    }
+
+    @Test
+    void aDroppedImportIsNoticed() throws Exception {
+        try (RealCluster cluster = RealCluster.start(3, 0);
+                RealRedis source = RealRedis.start()) {
+            fill(source.address());
+            List<NodeAddress> servers = new ArrayList<>(cluster.addresses());
+            servers.add(source.address());
+
+            assertNotOkIfDropped("MIGRATE", "cluster import {0} --from {3} --copy", servers);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SENTINEL SET, sentinel set {0} shop quorum 2",
+        "SENTINEL REMOVE, sentinel remove {0} shop",
+        "SENTINEL RESET, sentinel reset {0}"
+    })
+    void aDroppedCommandOfASentinelIsNoticed(String dropped, String line) throws Exception {
+        try (RealRedis master = RealRedis.start();
+                RealRedis sentinel = RealRedis.startSentinel(Files.writeString(
+                        folder.resolve("sentinel.conf"),
+                        "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n"))) {
+            Eventually.isTrue("the Sentinel has watched for a while", () -> age(sentinel.address()) > 2_000);
+
+            assertNotOkIfDropped(dropped, line, List.of(sentinel.address()));
+        }
+    }
+
+    private static long age(NodeAddress sentinel) {
+        try {
+            return Long.parseLong(send(sentinel, "SENTINEL MASTER shop")
+                    .fields()
+                    .get("role-reported-time")
+                    .exact());
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aTargetWithoutRestoreIsFoundBeforeAKeyMoves() throws Exception {
+        try (RealCluster cluster =
+                RealCluster.start(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT")) {
+            fill(cluster.addresses().get(0));
+
+            assertThat(reshard(cluster.addresses(), List.of())).isOne();
+
+            assertThat(commands.said()).contains("does not take a test key", "Nothing was changed");
+            assertThat(keys(cluster.addresses().get(0))).isEqualTo(120);
+        }
+    }
+
+    /** The proxy lets the test key seem to arrive. */
+    @Test
+    void aMoveStopsAfterItsFirstPartIfKeysAreLost() throws Exception {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT");
+                LyingProxy proxy = new LyingProxy("RESTORE|DEL")) {
+            fill(cluster.addresses().get(0));
+
+            assertThat(reshard(cluster.addresses(), proxy.before(cluster.addresses())))
+                    .isOne();
+
+            assertThat(commands.said()).contains("keys of type hash were lost").doesNotContain("[OK]");
+            assertThat(keys(cluster.addresses().get(0))).isEqualTo(KEYS_PER_SLOT);
+        }
+    }
+
+    /** With the dump, the servers tell their formats. Without it, their versions prove nothing. */
+    @ParameterizedTest
+    @CsvSource({"nothing", "FUNCTION DUMP"})
+    void aVersionFromTheFutureTurnsNoGuardOff(String dropped) throws Exception {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0);
+                LyingProxy proxy = new LyingProxy(dropped)) {
+            List<NodeAddress> servers = cluster.addresses();
+            upgrade(cluster, 0);
+            fill(servers.get(0));
+            UnaryOperator<String> future = text -> text.replace("redis_version:8.6", "redis_version:9.9");
+
+            assertThat(reshard(servers, List.of(proxy.before(servers.get(0), future))))
+                    .isOne();
+
+            assertThat(commands.said()).contains("(Redis 9.9.", "cannot read their format");
+            assertThat(keys(servers.get(0))).isEqualTo(120);
+        }
+    }
+
+    @Test
+    void keysDoNotMoveToAMasterWhoseReplicaCannotReadThem() throws Exception {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 3, "--cluster-node-timeout", "15000")) {
+            upgrade(cluster, 0);
+            upgrade(cluster, 1);
+            fill(cluster.addresses().get(0));
+
+            assertThat(reshard(cluster.addresses(), List.of())).isOne();
+
+            assertThat(commands.said()).contains("would not reach the replica");
+        }
+    }
+
+    private static void upgrade(RealCluster cluster, int server) {
+        cluster.server(server).kill();
+        cluster.server(server).startAgain(TestServer.REDIS_8_6);
+        Eventually.isTrue(
+                "the cluster is whole",
+                () -> IntStream.range(0, cluster.addresses().size())
+                        .allMatch(
+                                i -> cluster.send(i, "CLUSTER", "INFO").exact().contains("cluster_state:ok")));
+    }
+}
