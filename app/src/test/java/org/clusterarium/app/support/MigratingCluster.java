@@ -1,5 +1,7 @@
 package org.clusterarium.app.support;
 
+import org.clusterarium.model.topology.HashSlot;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,10 +122,28 @@ public final class MigratingCluster implements AutoCloseable {
                 return switch (words.get(0).toUpperCase(Locale.ROOT)) {
                     case "INFO" -> info();
                     case "CONFIG" -> List.of();
+                    case "TYPE" -> new RespServer.Status(has(words.get(1)) ? "string" : "none");
+                    case "PTTL" -> has(words.get(1)) ? -1 : -2;
                     case "PING" -> new RespServer.Status("PONG");
                     default -> new RespServer.Failure("ERR unknown command '" + words.get(0) + "'");
                 };
             }
+        }
+
+        private boolean has(String key) {
+            return owned.get(index).contains(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)));
+        }
+
+        private List<String> keysIn(int slot, int most) {
+            String tag = IntStream.iterate(0, number -> number + 1)
+                    .mapToObj(Integer::toString)
+                    .filter(number -> HashSlot.of(number.getBytes(StandardCharsets.UTF_8)) == slot)
+                    .findFirst()
+                    .orElseThrow();
+            return IntStream.range(0, Math.min(most, KEYS_PER_SLOT))
+                    .mapToObj(number -> "{" + tag + "}" + number)
+                    .filter(this::has)
+                    .toList();
         }
 
         private Object known(String name) {
@@ -154,6 +174,9 @@ public final class MigratingCluster implements AutoCloseable {
             }
             if (rest.startsWith("COUNTKEYSINSLOT ")) {
                 return owned.get(index).contains(Integer.parseInt(words.get(2))) ? KEYS_PER_SLOT : 0;
+            }
+            if (rest.startsWith("GETKEYSINSLOT ")) {
+                return keysIn(Integer.parseInt(words.get(2)), Integer.parseInt(words.get(3)));
             }
             boolean pulls = kind == Kind.REDIS;
             if (rest.startsWith("MIGRATION STATUS") && pulls || rest.equals("GETSLOTMIGRATIONS") && !pulls) {

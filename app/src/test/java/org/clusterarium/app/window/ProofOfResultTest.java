@@ -133,7 +133,7 @@ class ProofOfResultTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SENTINEL SET, sentinel set {0} shop quorum 2",
+        "SENTINEL SET, sentinel set {0} shop down-after-milliseconds 5000",
         "SENTINEL REMOVE, sentinel remove {0} shop",
         "SENTINEL RESET, sentinel reset {0}"
     })

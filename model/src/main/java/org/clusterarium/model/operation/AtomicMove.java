@@ -97,12 +97,14 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     /**
      * The newest task of exactly these slots to this target.
      *
+     * <p>One common slot is enough: an operation that goes on after a crash may divide its slots in another way.
+     *
      * @param tasks as {@link #node()} tells of them
      * @param except names of tasks that are known to be others
      */
     public Optional<ServerTask> find(List<ServerTask> tasks, Set<String> except) {
         return tasks.stream()
-                .filter(task -> task.slots().equals(move.slots())
+                .filter(task -> !task.slots().and(move.slots()).isEmpty()
                         && task.leaves() != isPulled()
                         && (task.target().isEmpty()
                                 || task.target().equals(move.target().value()))

@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ServerMoveTest {
     private static final int SLOTS = 300;
     private static final int SHARE = 5_461;
+    /** These have 50 keys together. They move alone, before the others. */
+    private static final int FIRST_SLOTS = 17;
 
     @TempDir
     private Path folder;
@@ -64,8 +66,8 @@ class ServerMoveTest {
             assertThat(now(operations).movedKeys()).isEqualTo((long) SLOTS * MigratingCluster.KEYS_PER_SLOT);
             assertThat(now(operations).estimated()).isFalse();
             boolean pulls = kind == Kind.REDIS;
-            assertThat(cluster.changes(0)).isEqualTo(pulls ? List.of() : List.of("MIGRATESLOTS"));
-            assertThat(cluster.changes(1)).isEqualTo(pulls ? List.of("MIGRATION IMPORT") : List.of());
+            assertThat(cluster.changes(0)).isEqualTo(pulls ? List.of() : List.of("MIGRATESLOTS", "MIGRATESLOTS"));
+            assertThat(cluster.changes(1)).isEqualTo(pulls ? List.of("MIGRATION IMPORT", "MIGRATION IMPORT") : List.of());
         }
     }
 
@@ -192,7 +194,7 @@ class ServerMoveTest {
             cluster.hold(false);
             awaitPhase(operations, OperationPhase.PAUSED);
             assertThat(cluster.changes(0)).containsOnly("MIGRATESLOTS");
-            assertThat(cluster.slots(1)).as("brought to its end").isEqualTo(SHARE + SLOTS);
+            assertThat(cluster.slots(1)).as("brought to its end").isEqualTo(SHARE + FIRST_SLOTS);
             assertThat(cluster.slots(2)).isEqualTo(SHARE + 3);
         }
     }
