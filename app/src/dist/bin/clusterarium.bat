@@ -1,8 +1,9 @@
 @echo off
 rem Starts Clusterarium on a JDK 25 or newer: JAVA_HOME, then the PATH, then the usual places.
-setlocal EnableDelayedExpansion
+rem Delayed expansion would drop exclamation marks from the arguments.
+setlocal DisableDelayedExpansion
 set "needed=25"
-set "home=%~dp0.."
+set "dist=%~dp0.."
 set "java="
 
 if defined JAVA_HOME call :consider "%JAVA_HOME%\bin\java.exe"
@@ -15,24 +16,23 @@ if not defined java (
     exit /b 1
 )
 set "short="
-if "%~1 %~2"=="lab run" set short="@%home%\conf\short.options"
-if "%~1"=="cluster" set short="@%home%\conf\short.options"
-if "%~1 %~2"=="sim run" set short="@%home%\conf\simulation.options"
-if "%~1 %~2"=="sim forecast" set short="@%home%\conf\simulation.options"
-if "%~1 %~2"=="sim replay" set short="@%home%\conf\simulation.options"
+if "%~1 %~2"=="lab run" set short="@%dist%\conf\short.options"
+if "%~1"=="cluster" set short="@%dist%\conf\short.options"
+if "%~1 %~2"=="sim run" set short="@%dist%\conf\simulation.options"
+if "%~1 %~2"=="sim forecast" set short="@%dist%\conf\simulation.options"
+if "%~1 %~2"=="sim replay" set short="@%dist%\conf\simulation.options"
 set "thorough="
 if "%~1"=="keys" set "thorough=-XX:TieredStopAtLevel=4"
 if "%~1"=="migrate" set "thorough=-XX:TieredStopAtLevel=4"
-"%java%" "@%home%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%home%\lib" -m org.clusterarium.app/org.clusterarium.app.console.Main %*
+"%java%" "@%dist%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.console.Main %*
 exit /b %ERRORLEVEL%
 
 :consider
 if defined java exit /b 0
 if not exist "%~1" exit /b 0
 if not exist "%~dp1..\release" exit /b 0
-for /f "tokens=2 delims==." %%v in ('findstr /b "JAVA_VERSION=" "%~dp1..\release"') do (
-    set "version=%%~v"
-    set "version=!version:"=!"
-    if !version! GEQ %needed% set "java=%~1"
-)
+set "version=0"
+for /f "usebackq tokens=1,2 delims==.-" %%a in ("%~dp1..\release") do if "%%a"=="JAVA_VERSION" set version=%%b
+set version=%version:"=%
+if %version% GEQ %needed% set "java=%~1"
 exit /b 0

@@ -1,15 +1,21 @@
 package org.clusterarium.installer;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What describes the program to a system: file associations, scripts of its package, the second launcher of Windows. */
+/** What describes the program to a system: file associations, scripts of its package, the PATH entry of Windows. */
 final class Descriptors {
     /** The kinds of files that the program opens, each described in a file. */
     static final List<String> ASSOCIATIONS = List.of("recording.properties", "plan.properties");
+
+    /** jpackage's description of an msi. Only a JDK for Windows has it. */
+    private static final URI WIX_TEMPLATE = URI.create("jrt:/jdk.jpackage/jdk/jpackage/internal/resources/main.wxs");
+
+    private static final String FILES = "<ComponentGroupRef Id=\"Files\"/>";
 
     private final Path sources;
     private final Path folder;
@@ -45,5 +51,18 @@ final class Descriptors {
                                                     .replace('\\', '/')))
                             .toList());
         }
+    }
+
+    /** Writes jpackage's own description of an msi, with the PATH entry of {@code overrides.wxi} added. jpackage has no option for that. */
+    void writeWixSource() throws IOException {
+        Files.writeString(folder.resolve("main.wxs"), withPathEntry(Files.readString(Path.of(WIX_TEMPLATE))));
+    }
+
+    /** @throws IOException if the template has no place for the entry */
+    static String withPathEntry(String template) throws IOException {
+        if (!template.contains(FILES)) {
+            throw new IOException("The PATH entry cannot be added: main.wxs of this JDK has no " + FILES);
+        }
+        return template.replace(FILES, FILES + "<ComponentGroupRef Id=\"CommandOnPath\"/>");
     }
 }

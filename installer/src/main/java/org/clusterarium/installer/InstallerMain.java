@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -19,7 +21,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,9 +43,14 @@ public final class InstallerMain {
             new InstallerBuild(system, Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]), System.out)
                     .run(arguments[3]);
         } catch (IOException e) {
-            System.err.println("No installer was made: " + e.getMessage());
+            System.err.println("No installer was made: " + reason(e));
             System.exit(1);
         }
+    }
+
+    /** The message of a file system's error is often only the name of the file. */
+    private static String reason(IOException e) {
+        return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
     }
 
     /** The steps, in their order. */
@@ -58,36 +64,52 @@ public final class InstallerMain {
             IconFiles icons = new IconFiles(sources.resolve("icon").resolve("clusterarium.svg"), work.resolve("icons"));
             icons.write();
             Path descriptors = work.resolve("descriptors");
-            new Descriptors(sources, descriptors).write(system, icons);
+            describe(new Descriptors(sources, descriptors), icons);
             log.println("Linking the runtime");
             Path runtime = work.resolve("runtime");
             Path libraries = work.resolve("libraries");
             program.moveNativeLibraries(libraries);
             RuntimeImage.link(program.modules(), new ModuleNaming(program.modules()).complete(), runtime);
-            copyFiles(libraries, runtime.resolve(system.libraryFolder()));
+            NativeLibraries.add(libraries, runtime.resolve(system.libraryFolder()));
             JpackageOptions options = new JpackageOptions(
                     system,
                     version,
                     new JpackageOptions.Layout(runtime, icons.file(system.iconSuffix()), descriptors, output));
             new Tool("jpackage").run(options.image(program.launcherOptions()));
             complete(program, work);
-            for (String type : system.packageTypes()) {
-                if (PackageTools.present(type)) {
-                    log.println("Making the ." + type);
-                    new Tool("jpackage").run(options.installer(type));
-                } else {
-                    log.println("No ." + type + ": " + PackageTools.neededFor(type) + " is not installed");
-                }
+            String name = system.archiveName(version, System.getProperty("os.arch"));
+            archive(version, output.resolve(name + ".zip"));
+            for (String type : PackageTools.usable(system, System.getenv().getOrDefault("PATH", ""), log)) {
+                log.println("Making the ." + type);
+                new Tool("jpackage").run(options.installer(type));
             }
-            log.println("Making the .zip");
-            PortableArchive.write(
-                    output.resolve(system.image()),
-                    output.resolve("clusterarium-" + system.packageVersion(version) + "-"
-                            + system.name().toLowerCase(Locale.ROOT) + "-" + System.getProperty("os.arch") + ".zip"));
+            if (system == TargetSystem.MACOS) {
+                // jpackage's name has the build number, and is the same for both kinds of Mac
+                Files.move(
+                        output.resolve(system.programName() + "-" + system.packageVersion(version) + ".dmg"),
+                        output.resolve(name + ".dmg"));
+            }
             Checksums.write(output, log);
         }
 
-        /** What jpackage does not put into an image: options for {@code java}, notices, the AOT cache, and on Linux a script that starts it all. */
+        private void describe(Descriptors descriptors, IconFiles icons) throws IOException {
+            descriptors.write(system, icons);
+            if (system == TargetSystem.WINDOWS) {
+                descriptors.writeWixSource();
+            }
+        }
+
+        private void archive(String version, Path zip) throws IOException {
+            log.println("Making the .zip");
+            Path image = output.resolve(system.image());
+            if (system == TargetSystem.MACOS) {
+                new MacBundle(image).signAndPack(TargetSystem.release(version), zip);
+            } else {
+                PortableArchive.write(image, zip);
+            }
+        }
+
+        /** What jpackage does not put into an image: options for {@code java}, notices, the AOT cache, and the script of the command. */
         private void complete(ProgramFiles program, Path work) throws IOException {
             Path image = output.resolve(system.image());
             Path appFolder = image.resolve(system.programFolder());
@@ -97,6 +119,10 @@ public final class InstallerMain {
                 Path launcher = image.resolve("bin").resolve(system.programName());
                 Files.copy(sources.resolve("linux").resolve("start"), launcher, StandardCopyOption.REPLACE_EXISTING);
                 Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
+            } else if (system == TargetSystem.WINDOWS) {
+                Files.copy(
+                        sources.resolve("windows").resolve("clusterarium.cmd"),
+                        Files.createDirectories(image.resolve("bin")).resolve("clusterarium.cmd"));
             }
             log.println("Training the AOT caches");
             AotTraining training =
@@ -115,15 +141,7 @@ public final class InstallerMain {
             }
         }
 
-        private static void copyFiles(Path from, Path to) throws IOException {
-            try (Stream<Path> files = Files.list(from)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, to.resolve(file.getFileName()));
-                }
-            }
-        }
-
-        private static void deleteTree(Path folder) throws IOException {
+        private void deleteTree(Path folder) throws IOException {
             if (!Files.exists(folder)) {
                 return;
             }
@@ -132,29 +150,46 @@ public final class InstallerMain {
                 files = tree.sorted(Comparator.reverseOrder()).toList();
             }
             for (Path file : files) {
+                if (system == TargetSystem.WINDOWS) {
+                    // jpackage makes its launcher read-only, and Windows does not delete such a file
+                    Files.setAttribute(file, "dos:readonly", false, LinkOption.NOFOLLOW_LINKS);
+                }
                 Files.delete(file);
             }
         }
     }
 
     /** The systems' own packaging tools, which jpackage calls. */
-    private static final class PackageTools {
+    static final class PackageTools {
         private static final Map<String, String> TOOLS =
                 Map.of("deb", "dpkg-deb", "rpm", "rpmbuild", "msi", "wix.exe", "dmg", "hdiutil");
 
         private PackageTools() {}
 
-        /** The command without which a package of this type cannot be made. */
-        static String neededFor(String type) {
-            return TOOLS.getOrDefault(type, type);
-        }
-
-        /** Whether that command is on the path. */
-        static boolean present(String type) {
-            String tool = neededFor(type);
-            return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                    .map(folder -> Path.of(folder, tool))
-                    .anyMatch(Files::isExecutable);
+        /**
+         * The types of packages whose tools are installed. The log names the others.
+         *
+         * @param path the value of {@code PATH}
+         * @throws IOException if there is no such type
+         */
+        static List<String> usable(TargetSystem system, String path, PrintStream log) throws IOException {
+            List<String> usable = new ArrayList<>();
+            List<String> missing = new ArrayList<>();
+            for (String type : system.packageTypes()) {
+                String tool = TOOLS.getOrDefault(type, type);
+                // File, unlike Path, accepts the stray quotes that a PATH of Windows can have
+                if (Arrays.stream(path.split(File.pathSeparator))
+                        .anyMatch(folder -> new File(folder, tool).canExecute())) {
+                    usable.add(type);
+                } else {
+                    missing.add("The ." + type + " needs " + tool + ", which is not on the PATH.");
+                }
+            }
+            if (usable.isEmpty()) {
+                throw new IOException(String.join(" ", missing) + " docs/install.md names the packaging tools.");
+            }
+            missing.forEach(log::println);
+            return usable;
         }
     }
 

@@ -47,12 +47,10 @@ final class JpackageOptions {
         for (String javaOption : javaOptions) {
             option(options, "--java-options", javaOption);
         }
-        if (system == TargetSystem.WINDOWS) {
-            // a program with a window has no console there: the command line gets a launcher of its own
-            option(
-                    options,
-                    "--add-launcher",
-                    "clusterarium-cli=" + layout.descriptors().resolve("clusterarium-cli.properties"));
+        if (system == TargetSystem.MACOS) {
+            // both go into Info.plist, which jpackage writes with the image
+            option(options, "--mac-package-identifier", "org.clusterarium");
+            associations(options);
         }
         return options;
     }
@@ -62,20 +60,31 @@ final class JpackageOptions {
         List<String> options = new ArrayList<>(List.of("--type", type));
         common(options);
         option(options, "--app-image", layout.output().resolve(system.image()));
-        for (String association : Descriptors.ASSOCIATIONS) {
-            option(options, "--file-associations", layout.descriptors().resolve(association));
-        }
         switch (system) {
             case LINUX -> linux(options, type);
-            case WINDOWS ->
-                options.addAll(List.of(
-                        "--win-menu", "--win-shortcut-prompt", "--win-dir-chooser", "--win-upgrade-uuid", UPGRADE_ID));
-            case MACOS -> option(options, "--mac-package-identifier", "org.clusterarium");
+            case WINDOWS -> windows(options);
+            case MACOS -> {}
         }
         return options;
     }
 
+    private void associations(List<String> options) {
+        for (String association : Descriptors.ASSOCIATIONS) {
+            option(options, "--file-associations", layout.descriptors().resolve(association));
+        }
+    }
+
+    /** The msi deletes its whole folder when it is removed. So users cannot choose the folder, and it is not the default, which holds their journals. */
+    private void windows(List<String> options) {
+        associations(options);
+        options.addAll(List.of("--win-per-user-install", "--win-menu", "--win-shortcut-prompt"));
+        option(options, "--win-upgrade-uuid", UPGRADE_ID);
+        option(options, "--install-dir", "Programs\\" + system.programName());
+        option(options, "--resource-dir", layout.descriptors());
+    }
+
     private void linux(List<String> options, String type) {
+        associations(options);
         options.addAll(List.of(
                 "--linux-shortcut", "--linux-menu-group", "Development;Database", "--linux-app-category", "database"));
         option(options, "--install-dir", "/opt");

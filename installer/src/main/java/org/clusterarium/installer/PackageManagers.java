@@ -15,15 +15,19 @@ import java.util.regex.Pattern;
  *
  * @param project address of the repository, such as {@code https://example.org/owner/name}
  * @param tag of the release
- * @param archives by system, {@code linux}, {@code macos} and {@code windows}
+ * @param archives by system and processor, such as {@code macos-aarch64}
  */
 record PackageManagers(String project, String tag, Map<String, Archive> archives) {
     private static final Pattern SUM =
-            Pattern.compile("(?m)^([0-9a-f]{64})  (clusterarium-([\\d.]+)-(linux|macos|windows)-([\\w]+)\\.zip)$");
+            Pattern.compile("(?m)^([0-9a-f]{64})  (clusterarium-([\\d.]+)-(\\w+-\\w+)\\.zip)$");
+    private static final String LINUX = "linux-amd64";
+    private static final String MAC_ARM = "macos-aarch64";
+    private static final String MAC_INTEL = "macos-x86_64";
+    private static final String WINDOWS = "windows-amd64";
     private static final String DESCRIPTION = "Runs, watches and simulates Redis and Valkey clusters";
 
     /** A portable archive and its checksum. */
-    record Archive(String name, String version, String processor, String sha256) {}
+    record Archive(String name, String version, String sha256) {}
 
     /** Ends with exit code 2 if the arguments are not four, and with 1 if an archive is missing in the list. */
     public static void main(String[] arguments) throws IOException {
@@ -47,9 +51,9 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
         Map<String, Archive> archives = new TreeMap<>();
         Matcher sum = SUM.matcher(checksums);
         while (sum.find()) {
-            archives.put(sum.group(4), new Archive(sum.group(2), sum.group(3), sum.group(5), sum.group(1)));
+            archives.put(sum.group(4), new Archive(sum.group(2), sum.group(3), sum.group(1)));
         }
-        for (String system : new String[] {"linux", "macos", "windows"}) {
+        for (String system : new String[] {LINUX, MAC_ARM, MAC_INTEL, WINDOWS}) {
             if (!archives.containsKey(system)) {
                 throw new IllegalArgumentException("The checksums name no portable archive for " + system);
             }
@@ -67,7 +71,7 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
 
     /** The manifest of a Scoop bucket. */
     String scoop() {
-        Archive archive = of("windows");
+        Archive archive = of(WINDOWS);
         return """
                 {
                     "version": "%s",
@@ -81,7 +85,7 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
                         }
                     },
                     "extract_dir": "Clusterarium",
-                    "bin": [["clusterarium-cli.exe", "clusterarium"]],
+                    "bin": "bin/clusterarium.cmd",
                     "shortcuts": [["Clusterarium.exe", "Clusterarium"]]
                 }
                 """.formatted(archive.version(), DESCRIPTION, project, address(archive), archive.sha256());
@@ -96,8 +100,13 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
                   version "%s"
                   license "Apache-2.0"
 
-                %s
-                %s
+                  on_macos do
+                %s%s  end
+
+                  on_linux do
+                    depends_on arch: :x86_64
+                %s  end
+
                   def install
                     if OS.mac?
                       (prefix/"Clusterarium.app").install "Contents"
@@ -112,18 +121,22 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
                     assert_match "clusterarium", shell_output("#{bin}/clusterarium --version")
                   end
                 end
-                """.formatted(DESCRIPTION, project, of("linux").version(), download("macos"), download("linux"));
+                """.formatted(
+                        DESCRIPTION,
+                        project,
+                        of(LINUX).version(),
+                        download("arm", MAC_ARM),
+                        download("intel", MAC_INTEL),
+                        download("intel", LINUX));
     }
 
-    private String download(String system) {
+    private String download(String processor, String system) {
         Archive archive = of(system);
         return """
-                  on_%s do
-                    depends_on arch: :%s
-                    url "%s"
-                    sha256 "%s"
-                  end
-                """.formatted(
-                system, archive.processor().equals("aarch64") ? "arm64" : "x86_64", address(archive), archive.sha256());
+                    on_%s do
+                      url "%s"
+                      sha256 "%s"
+                    end
+                """.formatted(processor, address(archive), archive.sha256());
     }
 }

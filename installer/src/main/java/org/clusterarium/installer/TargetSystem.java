@@ -38,7 +38,7 @@ enum TargetSystem {
         return name.startsWith("mac") ? MACOS : LINUX;
     }
 
-    /** What jpackage calls the packages of this system, the one that is always made first. */
+    /** What jpackage calls the packages of this system, the usual one first. */
     List<String> packageTypes() {
         return packageTypes;
     }
@@ -73,14 +73,24 @@ enum TargetSystem {
         return this == WINDOWS ? "bin" : "lib";
     }
 
+    /** The version without its suffix: {@code 0.1.0} for {@code 0.1.0-SNAPSHOT}. */
+    static String release(String version) {
+        return version.replaceAll("-.*", "");
+    }
+
+    /** Name of the ZIP file without its ending, such as {@code clusterarium-0.1.0-macos-aarch64}. */
+    String archiveName(String version, String processor) {
+        return String.join("-", "clusterarium", release(version), name().toLowerCase(Locale.ROOT), processor);
+    }
+
     /**
-     * The version as this system's packages take it.
+     * The version that jpackage gets. On macOS it refuses a first number of 0, so there it gets a build number that keeps the order of releases: 1.1.0 for
+     * 0.1.0, and 2.0.0 for 1.0.0. {@link MacBundle} sets the version that users see.
      *
      * @param version of the build, such as {@code 0.1.0-SNAPSHOT}
      */
     String packageVersion(String version) {
-        String numbers = version.replaceAll("-.*", "");
-        // macOS refuses bundles whose first number is 0
-        return this == MACOS && numbers.startsWith("0.") ? "1" + numbers.substring(1) : numbers;
+        String[] numbers = release(version).split("\\.", 2);
+        return this == MACOS ? (Integer.parseInt(numbers[0]) + 1) + "." + numbers[1] : release(version);
     }
 }

@@ -1,6 +1,7 @@
 package org.clusterarium.installer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,14 @@ class DescriptorsTest {
 
         assertThat(added).contains("/usr/bin/clusterarium", "/usr/share/applications/clusterarium.desktop");
         assertThat(links("prerm")).isEqualTo(added);
+    }
+
+    @Test
+    void theMsiInstallsThePathEntryWithItsFiles() throws IOException {
+        assertThat(Descriptors.withPathEntry("<Feature><ComponentGroupRef Id=\"Files\"/></Feature>"))
+                .endsWith("Id=\"Files\"/><ComponentGroupRef Id=\"CommandOnPath\"/></Feature>");
+        assertThat(SOURCES.resolve("windows/overrides.wxi")).content().contains("<ComponentGroup Id=\"CommandOnPath\"");
+        assertThatIOException().isThrownBy(() -> Descriptors.withPathEntry("<Feature/>"));
     }
 
     private static String links(String script) throws IOException {

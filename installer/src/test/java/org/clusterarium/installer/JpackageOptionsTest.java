@@ -30,17 +30,41 @@ class JpackageOptionsTest {
     }
 
     @Test
-    void aSnapshotIsPackagedAsItsReleaseAndMacOsGetsANumberItTakes() {
+    void aSnapshotIsPackagedAsItsRelease() {
         assertThat(TargetSystem.LINUX.packageVersion("0.1.0-SNAPSHOT")).isEqualTo("0.1.0");
         assertThat(TargetSystem.WINDOWS.packageVersion("2.3.4")).isEqualTo("2.3.4");
-        assertThat(TargetSystem.MACOS.packageVersion("0.1.0-SNAPSHOT")).isEqualTo("1.1.0");
+        assertThat(TargetSystem.MACOS.archiveName("0.1.0-SNAPSHOT", "aarch64"))
+                .isEqualTo("clusterarium-0.1.0-macos-aarch64");
     }
 
     @Test
-    void windowsGetsACommandLineWithAConsole() {
-        assertThat(new JpackageOptions(TargetSystem.WINDOWS, "1.0.0", LAYOUT).image(List.of()))
-                .contains(
-                        "--add-launcher", "clusterarium-cli=" + Path.of("descriptors", "clusterarium-cli.properties"));
+    void buildNumbersOfMacOsStartAtOneAndKeepTheOrderOfReleases() {
+        assertThat(Stream.of("0.1.0-SNAPSHOT", "0.9.2", "1.0.0").map(TargetSystem.MACOS::packageVersion))
+                .containsExactly("1.1.0", "1.9.2", "2.0.0");
+    }
+
+    @Test
+    void whatInfoPlistNeedsIsGivenForTheImage() {
+        assertThat(new JpackageOptions(TargetSystem.MACOS, "1.0.0", LAYOUT).image(List.of()))
+                .contains("--mac-package-identifier", "--file-associations");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LINUX", "WINDOWS"})
+    void otherSystemsTakeFileAssociationsOnlyForAPackage(TargetSystem system) {
+        JpackageOptions options = new JpackageOptions(system, "1.0.0", LAYOUT);
+
+        assertThat(options.image(List.of())).doesNotContain("--file-associations");
+        assertThat(options.installer(system.packageTypes().getFirst())).contains("--file-associations");
+    }
+
+    @Test
+    void theMsiNeedsNoAdministratorAndItsRemovalSparesTheUsersFiles() {
+        assertThat(new JpackageOptions(TargetSystem.WINDOWS, "1.0.0", LAYOUT).installer("msi"))
+                .contains("--win-per-user-install")
+                .containsSequence("--resource-dir", "descriptors")
+                .containsSequence("--install-dir", "Programs\\Clusterarium")
+                .doesNotContain("--win-dir-chooser");
     }
 
     private static List<String> names(List<String> options) {

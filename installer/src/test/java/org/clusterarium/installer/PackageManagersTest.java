@@ -7,12 +7,14 @@ import org.junit.jupiter.api.Test;
 
 class PackageManagersTest {
     private static final String PROJECT = "https://example.org/owner/clusterarium";
-    private static final String SUMS = """
+    private static final String SUMS =
+            """
             %s  clusterarium-0.1.0-linux-amd64.zip
             %s  clusterarium_0.1.0_amd64.deb
             %s  clusterarium-0.1.0-windows-amd64.zip
-            %s  clusterarium-1.1.0-macos-aarch64.zip
-            """.formatted("a".repeat(64), "b".repeat(64), "c".repeat(64), "d".repeat(64));
+            %s  clusterarium-0.1.0-macos-aarch64.zip
+            %s  clusterarium-0.1.0-macos-x86_64.zip
+            """.formatted("a".repeat(64), "b".repeat(64), "c".repeat(64), "d".repeat(64), "e".repeat(64));
 
     @Test
     void scoopGetsTheArchiveForWindows() {
@@ -24,24 +26,38 @@ class PackageManagersTest {
     }
 
     @Test
-    void homebrewGetsTheArchivesForMacAndLinux() {
+    void homebrewGetsTheArchivesForBothKindsOfMacAndLinux() {
         assertThat(PackageManagers.of(SUMS, PROJECT, "v0.1.0").homebrew())
                 .contains("""
                           on_macos do
-                            depends_on arch: :arm64
-                            url "%s/releases/download/v0.1.0/clusterarium-1.1.0-macos-aarch64.zip"
-                            sha256 "%s"
+                            on_arm do
+                              url "%1$s-macos-aarch64.zip"
+                              sha256 "%2$s"
+                            end
+                            on_intel do
+                              url "%1$s-macos-x86_64.zip"
+                              sha256 "%3$s"
+                            end
                           end
 
                           on_linux do
                             depends_on arch: :x86_64
-                        """.formatted(PROJECT, "d".repeat(64)).indent(0))
+                            on_intel do
+                              url "%1$s-linux-amd64.zip"
+                              sha256 "%4$s"
+                            end
+                          end
+                        """.formatted(
+                                PROJECT + "/releases/download/v0.1.0/clusterarium-0.1.0",
+                                "d".repeat(64),
+                                "e".repeat(64),
+                                "a".repeat(64)))
                 .contains("version \"0.1.0\"");
     }
 
     @Test
     void aMissingArchiveIsNamed() {
-        assertThatThrownBy(() -> PackageManagers.of(SUMS.replace("macos", "solaris"), PROJECT, "v0.1.0"))
-                .hasMessageContaining("macos");
+        assertThatThrownBy(() -> PackageManagers.of(SUMS.replace("x86_64", "ppc"), PROJECT, "v0.1.0"))
+                .hasMessageContaining("macos-x86_64");
     }
 }
