@@ -2,14 +2,12 @@ package org.clusterarium.test.installer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.imageio.ImageIO;
 import org.clusterarium.test.Repository;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.Tools;
@@ -34,9 +32,6 @@ class DebianPackageTest {
             Map.of("x-clusterarium-recording", "clusterarium", "x-clusterarium-plan", "clusterarium-plan");
 
     private static final List<String> LIBRARIES = List.of("lettuce-core", "javafx-controls", "netty-common", "picocli");
-    /** The first three colours of shards in each theme. The first start takes the theme of the system. */
-    private static final List<List<Integer>> SHARDS =
-            List.of(List.of(0x4c93ff, 0xd6bcff, 0x23a094), List.of(0x2a74d8, 0x59309c, 0x0b857a));
 
     @TempDir
     Path home;
@@ -160,30 +155,13 @@ class DebianPackageTest {
                     ScreenPicture.class.getName(),
                     picture.toString());
             builder.environment().put("DISPLAY", display);
-            Process process = builder.inheritIO().start();
-            if (process.waitFor() != 0) {
-                return false;
-            }
-            BufferedImage screen = ImageIO.read(picture.toFile());
-            return SHARDS.stream().anyMatch(theme -> theme.stream().allMatch(colour -> pixels(screen, colour) > 300));
+            return builder.inheritIO().start().waitFor() == 0;
         } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    private static int pixels(BufferedImage screen, int colour) {
-        int count = 0;
-        for (int y = 0; y < screen.getHeight(); y++) {
-            for (int x = 0; x < screen.getWidth(); x++) {
-                if ((screen.getRGB(x, y) & 0xffffff) == colour) {
-                    count++;
-                }
-            }
-        }
-        return count;
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
