@@ -1,18 +1,20 @@
-# Installers of all three systems with their checksums, for every tag of a version.
+# Builds the packages of all three systems. Other machines then install each package, start a lab and kill a host.
+# For the tag of a version, it also makes the release.
 name: installers
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 permissions:
-  contents: write
-  id-token: write
-  attestations: write
+  contents: read
 jobs:
   package:
     strategy:
+      fail-fast: false
       matrix:
-        system: [ubuntu-22.04, windows-2022, macos-14]
+        system: [ubuntu-22.04, windows-2022, macos-15, macos-15-intel]
     runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -32,7 +34,7 @@ jobs:
       - run: mvn -B -ntp -Pinstaller package
       - uses: actions/upload-artifact@v4
         with:
-          name: packages-${{ runner.os }}
+          name: packages-${{ matrix.system }}
           path: |
             installer/target/packages/*.deb
             installer/target/packages/*.rpm
@@ -41,9 +43,68 @@ jobs:
             installer/target/packages/*.zip
             installer/target/packages/SHA256SUMS
           if-no-files-found: error
-  release:
+  install:
     needs: package
+    # one system that fails to build must not hide what the others do
+    if: ${{ !cancelled() }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {type: deb, system: ubuntu-22.04, container: "debian:12"}
+          - {type: rpm, system: ubuntu-22.04, container: "fedora:latest"}
+          - {type: msi, system: windows-2022}
+          - {type: dmg, system: macos-15}
+          - {type: dmg, system: macos-15-intel}
+    runs-on: ${{ matrix.system }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 20
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: packages-${{ matrix.system }}
+          path: packages
+      - if: matrix.type == 'deb'
+        run: |
+          apt-get update -qq
+          DEBIAN_FRONTEND=noninteractive apt-get install -y -qq ./packages/*.deb
+          src-test/installed clusterarium
+      - if: matrix.type == 'rpm'
+        run: |
+          dnf install -y ./packages/*.rpm
+          src-test/installed clusterarium
+      - name: Install the msi, and take the user's new PATH
+        if: matrix.type == 'msi'
+        shell: pwsh
+        run: |
+          $msi = (Get-Item packages/*.msi).FullName
+          $result = Start-Process msiexec -ArgumentList '/i', "`"$msi`"", '/qn' -Wait -PassThru
+          if ($result.ExitCode -ne 0) { throw "msiexec ended with $($result.ExitCode)" }
+          [Environment]::GetEnvironmentVariable('Path', 'User') -split ';' -like '*\Clusterarium\bin' | Add-Content $env:GITHUB_PATH
+      - if: matrix.type == 'msi'
+        run: |
+          src-test/installed cmd //c clusterarium
+          src-test/installed powershell -NoProfile -Command clusterarium
+      - if: matrix.type == 'dmg'
+        run: |
+          ditto -x -k packages/*.zip unpacked
+          codesign --verify --deep --strict unpacked/Clusterarium.app
+          hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/dmg" packages/*.dmg
+          ditto "$RUNNER_TEMP/dmg/Clusterarium.app" /Applications/Clusterarium.app
+          codesign --verify --deep --strict /Applications/Clusterarium.app
+          PATH=$PATH:/Applications/Clusterarium.app/Contents/MacOS src-test/installed clusterarium
+  release:
+    needs: [package, install]
+    if: github.event_name == 'push'
     runs-on: ubuntu-22.04
+    permissions:
+      contents: write
+      id-token: write
+      attestations: write
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

@@ -1,4 +1,5 @@
 # The tests, on every push and pull request, as .ci/run starts them in a plain Debian. Each night the long ones, too.
+# Windows and macOS run those that need no real server.
 name: tests
 on:
   push:
@@ -27,9 +28,36 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: micromamba, with which src-test/windows gets its JDK
+        if: github.event_name == 'schedule'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run ${{ github.event_name == 'schedule' && '-Pnightly' || '' }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: reports
           path: "*/target/surefire-reports/*.txt"
+  other-systems:
+    if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name != github.repository
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2022, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B -ntp --fail-at-end verify
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-${{ matrix.system }}
+          path: "**/target/surefire-reports/*.txt"
