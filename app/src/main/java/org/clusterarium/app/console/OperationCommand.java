@@ -69,8 +69,7 @@ abstract class OperationCommand extends ServerCommand {
     @Option(
             names = "--stop-writes",
             description =
-                    "With --yes, go on although a master will refuse every write, because fewer replicas are left "
-                            + "than its min-replicas-to-write asks for.")
+                    "With --yes, go on although clients cannot write to a master afterwards, for example because of min-replicas-to-write.")
     private boolean stopWrites;
 
     @Option(

@@ -15,6 +15,7 @@ import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
@@ -86,6 +87,8 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
         for (Risk risk : preview().risks()) {
             if (risk instanceof Risk.WritesStop stop) {
                 throw refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            } else if (risk instanceof Risk.Setting set && set.level() == Risk.Level.HIGH && !isOfMemory(set)) {
+                throw refused("--stop-writes", PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
             }
         }
     }
@@ -102,8 +105,14 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                             .filter(ClusterNode::isUsable)
                             .isPresent()) {
                 throw refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
+            } else if (risk instanceof Risk.Setting set && isOfMemory(set)) {
+                throw refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
             }
         }
+    }
+
+    private static boolean isOfMemory(Risk.Setting risk) {
+        return risk.effect() == SettingEffect.MEMORY_FULL || risk.effect() == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
     }
 
     /** @param option that does it all the same */

@@ -109,6 +109,9 @@ final class ResumeCommand extends ServerCommand {
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
         try (OperationRun run =
                 OperationRun.reopen(connection.context(environment.backups()), path, options, pace.pace, report)) {
+            if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
+                run.setPace(pace.pace);
+            }
             if (leaves) {
                 return leave(run, run.settle(views));
             }

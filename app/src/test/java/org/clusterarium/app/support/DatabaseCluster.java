@@ -63,7 +63,8 @@ public final class DatabaseCluster implements AutoCloseable {
                                     ? List.of("cluster-databases", Integer.toString(databases))
                                     : List.of();
                         case "MIGRATE" -> migrate(words);
-                        case "TYPE" -> new RespServer.Status(keys.get(database).contains(words.get(1)) ? "string" : "none");
+                        case "TYPE" ->
+                            new RespServer.Status(keys.get(database).contains(words.get(1)) ? "string" : "none");
                         case "PTTL" -> keys.get(database).contains(words.get(1)) ? -1 : -2;
                         case "CLUSTER" -> cluster(words);
                         case "ACL" -> words.get(1).equals("WHOAMI") ? "default" : "OK";

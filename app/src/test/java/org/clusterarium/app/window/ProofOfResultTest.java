@@ -120,6 +120,27 @@ class ProofOfResultTest {
     }
 
     @Test
+    void aSettingThatStopsWritesNeedsItsOwnOptionAndAFailedRewriteIsTold() throws Exception {
+        try (RealCluster cluster = RealCluster.start(3, 0)) {
+            List<NodeAddress> servers = cluster.addresses();
+
+            assertThat(run("cluster set-config {0} maxmemory=1mb", servers, List.of()))
+                    .isOne();
+            assertThat(commands.err()).contains("--evict");
+            assertThat(run("cluster set-config {0} min-replicas-to-write=1", servers, List.of()))
+                    .isOne();
+            assertThat(commands.err()).contains("--stop-writes");
+            fill(servers.get(0));
+
+            assertThat(run("cluster set-config {0} appendonly=yes", servers, List.of()))
+                    .isZero();
+            assertThat(commands.out()).contains("[OK]", "CONFIG REWRITE has failed (nodes: 3)");
+            assertThat(cluster.send(0, "INFO", "persistence").exact())
+                    .contains("aof_enabled:1", "aof_rewrite_in_progress:0");
+        }
+    }
+
+    @Test
     void aDroppedImportIsNoticed() throws Exception {
         try (RealCluster cluster = RealCluster.start(3, 0);
                 RealRedis source = RealRedis.start()) {

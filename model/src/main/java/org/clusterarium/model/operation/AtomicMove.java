@@ -95,7 +95,7 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     }
 
     /**
-     * The newest task of exactly these slots to this target.
+     * The newest task that moves some of these slots to this target.
      *
      * <p>One common slot is enough: an operation that goes on after a crash may divide its slots in another way.
      *

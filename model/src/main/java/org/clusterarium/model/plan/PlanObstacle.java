@@ -192,6 +192,13 @@ public enum PlanObstacle {
             "{0} has room for {1} MB but would get about {2} MB of keys. With its maxmemory-policy it would delete other keys. Give it more memory"),
     TARGET_FILLS(
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
+    SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),
+    SETTING_STOPS_CLIENTS("With this {0}, clients could no longer write to these nodes: {1}"),
+    AOF_UNWRITTEN(
+            "node {0} could not write its append-only file, so its configuration file was not changed. Make room on its disk, or set appendonly to no again"),
+    AOF_PENDING("node {0} is still writing its append-only file"),
+    CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
+    CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),
     HEIR_TOO_SMALL(
             "Replica {0} has a maxmemory of {1} MB, but its master uses {2} MB. As a master it would delete keys or refuse writes. Raise its maxmemory"),
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),

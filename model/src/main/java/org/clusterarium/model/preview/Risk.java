@@ -196,6 +196,19 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record WritesStop(NodeId master, int wanted, boolean passes) implements Risk {}
 
+    /** What a new value of an option does to these nodes. */
+    @WireName("Setting")
+    record Setting(SettingEffect effect, String option, List<NodeId> nodes) implements Risk {
+        public Setting {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public Level level() {
+            return effect.level();
+        }
+    }
+
     /** These slots have no owner in the end. */
     @WireName("Uncovered")
     @Rated(Level.HIGH)

@@ -36,7 +36,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** Looks for what can go wrong with a plan; the worst comes first. */
 final class RiskAssessor {
     /** Above this part of {@code maxmemory} a node has little left for its buffers and its growth. */
-    private static final double LITTLE_HEADROOM = 0.9;
+    static final double LITTLE_HEADROOM = 0.9;
 
     /** A slot with so many bytes, and so many times the average, holds a big key or very many. */
     private static final long HEAVY_BYTES = 64 << 20;
@@ -65,6 +65,7 @@ final class RiskAssessor {
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
+        assessor.risks.addAll(SettingRisks.risks(plan, picture));
 
         plan.steps().forEach(assessor::assessStep);
         UndoPlanner.undo(plan, picture.topology()).irreversible().stream()

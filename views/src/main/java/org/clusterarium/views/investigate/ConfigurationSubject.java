@@ -1,5 +1,6 @@
 package org.clusterarium.views.investigate;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -46,17 +47,24 @@ public final class ConfigurationSubject implements Subject {
         }
         String option = row.text("option");
         Set<String> here = nodes(row.text("nodes")).collect(Collectors.toSet());
-        Set<String> everywhere = row.table().rows().stream()
+        List<Row> values = row.table().rows().stream()
                 .map(other -> new Row(row.table(), other))
                 .filter(other -> other.text("option").equals(option))
-                .flatMap(other -> nodes(other.text("nodes")))
-                .collect(Collectors.toSet());
-        TextField value = new TextField(row.text("value"));
+                .toList();
+        Set<String> everywhere =
+                values.stream().flatMap(other -> nodes(other.text("nodes"))).collect(Collectors.toSet());
+        // users click the odd row to correct it, so its own value must not spread
+        Row usual = values.stream()
+                .filter(other -> row.text("state").equals(ConfigurationComparison.State.DIFFERS.name()))
+                .max(Comparator.comparingLong(
+                        other -> nodes(other.text("nodes")).count()))
+                .orElse(row);
+        TextField value = new TextField(usual.text("value"));
         value.setId("configuration-value");
         Label name = new Label(texts.get("value", option));
         name.setLabelFor(value);
         CheckBox all = new CheckBox(texts.get("value.all", everywhere.size()));
-        all.setSelected(true);
+        all.setSelected(!row.text("state").equals(ConfigurationComparison.State.OWN.name()));
         boolean isChoice = here.size() < everywhere.size();
         Parts.show(all, isChoice);
         Label problem = Parts.label("", "obstacle");

@@ -13,6 +13,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
@@ -154,6 +155,7 @@ public final class PlanWords {
             case Risk.ServerForgotten(var server, var master) -> of(server, master);
             case Risk.KeysDropped(var node, var master, var keys) -> of(node, master, keys);
             case Risk.WritesStop(var master, var wanted, var passes) -> of(master, wanted);
+            case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);
             case Risk.Uncovered(var slots) -> of(slots);
             case Risk.FewMasters(var masters) -> of(masters);
             case Risk.Emptied(var node) -> of(node);
@@ -171,6 +173,7 @@ public final class PlanWords {
             case Risk.Irreversible(PlanStep.Forget forget) -> ".removed";
             case Risk.WayBackCloses closes -> closes.newVersion().isEmpty() ? ".any" : "";
             case Risk.Meanwhile away -> away.isOneByOne() ? ".each" : "";
+            case Risk.Setting set -> set.effect() == SettingEffect.NOT_EXAMINED ? "" : "." + set.effect();
             case Risk.Lag lag -> lag.waits() ? ".waits" : ".lost";
             case Risk.Memory memory -> memory.guess() ? ".guess" : "";
             case Risk.FullCopy copy -> copy.bytes() > 0 ? "" : ".whole";

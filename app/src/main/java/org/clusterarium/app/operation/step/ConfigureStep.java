@@ -1,14 +1,18 @@
 package org.clusterarium.app.operation.step;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
 final class ConfigureStep extends NodeStep {
     private final PlanStep.Configure step;
+    private List<Verification> saved = List.of();
 
     ConfigureStep(StepContext context, PlanStep.Configure step) {
         super(context);
@@ -17,7 +21,7 @@ final class ConfigureStep extends NodeStep {
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.at(step.node(), "config|set", "config|get");
+        rights.at(step.node(), "config|set", "config|get", "info");
     }
 
     @Override
@@ -27,6 +31,36 @@ final class ConfigureStep extends NodeStep {
                 step.node(),
                 List.of(set),
                 PlanObstacle.TAKES_IT_NOT,
-                () -> ask(step.node(), ServerRole.REMEMBER, written -> complete()));
+                step.parameter().equals("appendonly") ? this::awaitAof : this::rewrite);
+    }
+
+    /** A server that starts with {@code appendonly yes} and without that file has no keys. So the option is saved only after the file. */
+    private void awaitAof() {
+        ask(step.node(), INFO, reply -> {
+            InfoReply info = InfoReply.of(reply);
+            boolean isOn = info.number("aof_enabled").orElse(1) == 1;
+            boolean isWriting = info.number("aof_rewrite_in_progress").orElse(1) == 1;
+            boolean isScheduled = info.number("aof_rewrite_scheduled").orElse(1) == 1;
+            if (isOn && !isWriting && info.text("aof_last_bgrewrite_status").equals(Optional.of("err"))) {
+                fail(why(PlanObstacle.AOF_UNWRITTEN, step.node()));
+            } else if (isOn && (isWriting || isScheduled)) {
+                laterWithin(LOADING_SECONDS, this::awaitAof, why(PlanObstacle.AOF_PENDING, step.node()));
+            } else {
+                rewrite();
+            }
+        });
+    }
+
+    private void rewrite() {
+        ask(step.node(), ServerRole.REMEMBER, reply -> {
+            saved = List.of(Verification.passed(
+                    reply.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE, 1L));
+            complete();
+        });
+    }
+
+    @Override
+    public List<Verification> verifications() {
+        return saved;
     }
 }

@@ -109,7 +109,7 @@ public interface Step {
         return List.of();
     }
 
-    /** What a move of slots has checked, when it has ended. The runner checks the results of all other steps. */
+    /** What it has checked itself, when it has ended. The runner also reads back the result of each step that moves no slots. */
     default List<Verification> verifications() {
         return List.of();
     }

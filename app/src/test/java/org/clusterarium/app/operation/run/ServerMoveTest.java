@@ -67,7 +67,8 @@ class ServerMoveTest {
             assertThat(now(operations).estimated()).isFalse();
             boolean pulls = kind == Kind.REDIS;
             assertThat(cluster.changes(0)).isEqualTo(pulls ? List.of() : List.of("MIGRATESLOTS", "MIGRATESLOTS"));
-            assertThat(cluster.changes(1)).isEqualTo(pulls ? List.of("MIGRATION IMPORT", "MIGRATION IMPORT") : List.of());
+            assertThat(cluster.changes(1))
+                    .isEqualTo(pulls ? List.of("MIGRATION IMPORT", "MIGRATION IMPORT") : List.of());
         }
     }
 

@@ -1,0 +1,164 @@
+package org.clusterarium.model.preview;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** Judges new values of configuration options against the state of the nodes. The effects were seen on Redis 4.0 to 8.8 and Valkey 9.1. */
+final class SettingRisks {
+    private static final String NO_EVICTION = "noeviction";
+
+    private final Plan plan;
+    private final ClusterPicture picture;
+
+    private SettingRisks(Plan plan, ClusterPicture picture) {
+        this.plan = plan;
+        this.picture = picture;
+    }
+
+    /** One risk for each option and effect, with all nodes that have it. */
+    static List<Risk> risks(Plan plan, ClusterPicture picture) {
+        SettingRisks judge = new SettingRisks(plan, picture);
+        Map<Map.Entry<SettingEffect, String>, List<NodeId>> nodes = new LinkedHashMap<>();
+        judge.steps()
+                .forEach(step -> judge.effect(step)
+                        .ifPresent(effect -> nodes.computeIfAbsent(
+                                        Map.entry(effect, step.parameter()), first -> new ArrayList<>())
+                                .add(step.node())));
+        return nodes.entrySet().stream()
+                .<Risk>map(one ->
+                        new Risk.Setting(one.getKey().getKey(), one.getKey().getValue(), one.getValue()))
+                .toList();
+    }
+
+    /** A repair chooses its own values, so only those of the user are judged. */
+    private Stream<PlanStep.Configure> steps() {
+        return plan.steps().stream()
+                .filter(step -> plan.kind() == Plan.PlanKind.CONFIGURE && step instanceof PlanStep.Configure)
+                .map(PlanStep.Configure.class::cast);
+    }
+
+    private Optional<SettingEffect> effect(PlanStep.Configure step) {
+        Optional<ClusterNode> found = picture.topology().node(step.node());
+        if (found.isEmpty() || !picture.facts().containsKey(step.node())) {
+            return Optional.of(SettingEffect.NOT_EXAMINED);
+        }
+        ClusterNode node = found.get();
+        String value = step.value().strip().toLowerCase(Locale.ROOT);
+        return switch (step.parameter().replace("slave", "replica")) {
+            case "maxmemory" -> ofNumber(value, limit -> memory(node, limit));
+            case "maxmemory-policy" -> policy(node, value, step.before());
+            case "min-replicas-to-write" -> ofNumber(value, wanted -> replicas(node, wanted));
+            case "appendonly" ->
+                Optional.of(value.equals("yes") ? SettingEffect.AOF_STARTS : SettingEffect.PERSISTENCE_ENDS);
+            case "save" -> Optional.of(value.isEmpty() ? SettingEffect.PERSISTENCE_ENDS : SettingEffect.NOT_EXAMINED);
+            case "masteruser", "primaryuser" -> Optional.of(SettingEffect.LOGIN);
+            case "maxclients" -> ofNumber(value, limit -> connections(node, limit, isLower(step)));
+            case "cluster-node-timeout" ->
+                Optional.of(
+                        steps().count() < picture.topology().memberCount()
+                                ? SettingEffect.TIMEOUTS_DIFFER
+                                : SettingEffect.NOT_EXAMINED);
+            case "repl-backlog-size" -> when(isLower(step) || isBefore7(node), SettingEffect.BACKLOG_LOST);
+            case "proto-max-bulk-len" ->
+                Optional.of(
+                        isLower(step) && isBefore7(node)
+                                ? SettingEffect.REPLICA_DROPS_WRITES
+                                : SettingEffect.NOT_EXAMINED);
+            case "client-output-buffer-limit", "client-query-buffer-limit" ->
+                Optional.of(SettingEffect.REPLICATION_BUFFER);
+            case "port", "tls-port", "bind" ->
+                Optional.of(
+                        picture.topology().has(Capability.BUS)
+                                ? SettingEffect.BUS_STAYS
+                                : SettingEffect.ADDRESS_CHANGES);
+            default -> Optional.of(SettingEffect.NOT_EXAMINED);
+        };
+    }
+
+    private static Optional<SettingEffect> ofNumber(String value, LongFunction<Optional<SettingEffect>> judge) {
+        OptionalLong number = ConfigValue.bytes(value);
+        return number.isPresent() ? judge.apply(number.getAsLong()) : Optional.of(SettingEffect.NOT_EXAMINED);
+    }
+
+    private static Optional<SettingEffect> when(boolean applies, SettingEffect effect) {
+        return applies ? Optional.of(effect) : Optional.empty();
+    }
+
+    private static boolean isLower(PlanStep.Configure step) {
+        return ConfigValue.bytes(step.value()).orElse(0)
+                < ConfigValue.bytes(step.before()).orElse(Long.MAX_VALUE);
+    }
+
+    /** Also if the node has not told its version. */
+    private boolean isBefore7(ClusterNode node) {
+        return ReportedVersion.named(picture.factsOf(node.id()).version())
+                .filter(version -> version.isAtLeast(7, 0) || version.product() == ReportedVersion.Product.CLUSTERARIUM)
+                .isEmpty();
+    }
+
+    /** A cache lives at its limit, so a limit that rises is no harm. */
+    private Optional<SettingEffect> memory(ClusterNode node, long limit) {
+        NodeFacts facts = picture.factsOf(node.id());
+        if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
+            return Optional.empty();
+        } else if (facts.usedMemoryBytes() >= limit) {
+            return Optional.of(full(node));
+        }
+        return when(facts.usedMemoryBytes() > limit * RiskAssessor.LITTLE_HEADROOM, SettingEffect.MEMORY_TIGHT);
+    }
+
+    private static SettingEffect full(ClusterNode node) {
+        return node.isMaster() ? SettingEffect.MEMORY_FULL : SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
+    }
+
+    /** A node that evicts stays just below its limit, so it counts as full a little earlier. */
+    private Optional<SettingEffect> policy(ClusterNode node, String policy, String before) {
+        NodeFacts facts = picture.factsOf(node.id());
+        boolean isFull = facts.maxMemoryBytes() > 0
+                && facts.usedMemoryBytes() > facts.maxMemoryBytes() * RiskAssessor.LITTLE_HEADROOM;
+        boolean evictsMore =
+                before.equals(NO_EVICTION) || before.startsWith("volatile") && policy.startsWith("allkeys");
+        if (isFull && (evictsMore || policy.equals(NO_EVICTION))) {
+            return Optional.of(full(node));
+        }
+        return when(evictsMore, SettingEffect.EVICTION);
+    }
+
+    private Optional<SettingEffect> replicas(ClusterNode node, long wanted) {
+        long linked = picture.topology().replicasOf(node.masterId().orElse(node.id())).stream()
+                .filter(replica ->
+                        replica.isUsable() && picture.factsOf(replica.id()).masterLinkUp())
+                .count();
+        if (node.isMaster() && wanted > linked) {
+            return Optional.of(SettingEffect.TOO_FEW_REPLICAS);
+        }
+        return when(wanted > 0 && wanted >= linked, SettingEffect.NO_SPARE_REPLICA);
+    }
+
+    /** Since Redis 6.0, both links to each other node count. */
+    private Optional<SettingEffect> connections(ClusterNode node, long limit, boolean isLower) {
+        ClusterTopology topology = picture.topology();
+        long own = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)
+                + topology.replicasOf(node.id()).size();
+        return limit <= own + 1
+                ? Optional.of(SettingEffect.NO_CONNECTIONS)
+                : when(isLower, SettingEffect.FEWER_CONNECTIONS);
+    }
+}
