@@ -174,9 +174,18 @@ final class MigrateCommand extends ServerCommand {
         ConnectionRequest from = sharesLogin || !hasOwnLogin && given.saved().isPresent()
                 ? given
                 : given.as(own.user(), own.passwordFile(), own.ask());
-        return job.run(
-                side(sharesLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst()),
-                side(environment, to, target, targetMaster, names.getLast()));
+        Side first = side(sharesLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
+        Side second;
+        try {
+            second = side(environment, to, target, targetMaster, names.getLast());
+        } catch (IOException | RuntimeException e) {
+            if (finish || resume) {
+                console.progress("[NOTE] If " + target + " is gone, \"clusterarium migrate " + source
+                        + " --finish --reopen\" gives back the rights that a switch has taken.");
+            }
+            throw e;
+        }
+        return job.run(first, second);
     }
 
     /** The risks that the user has accepted with options. */

@@ -55,17 +55,17 @@ final class MigrateJob {
         if (command.finish) {
             return finish(() -> service.finish(command.reopen));
         } else if (service.earlier().isPresent() != command.resume && !command.dryRun) {
-            throw new MigrationException(service.earlier().isPresent() ? Kind.ALREADY_BEGUN : Kind.NOT_BEGUN);
+            throw command.resume ? service.notBegun() : new MigrationException(Kind.ALREADY_BEGUN);
         }
         MigrationPreview preview = service.preview();
         boolean switches = command.switchAsked && !service.from().equals(target);
         Set<Kind> accepted = service.accepted(command.accepted());
         List<Notice> obstacles = new ArrayList<>(preview.obstacles(accepted));
         preview.switchRisk()
-                .filter(risk -> switches && !accepted.contains(risk.kind()))
+                .filter(risk -> switches && !accepted.contains(risk.kind().acceptedAs()))
                 .ifPresent(obstacles::add);
         say(words.preview(preview, command.rate));
-        preview.notices().stream()
+        Stream.concat(preview.notices().stream(), preview.switchRisk().stream())
                 .filter(notice -> !obstacles.contains(notice))
                 .forEach(notice -> say(List.of("[NOTE] " + words.of(notice))));
         if (switches) {
@@ -86,7 +86,7 @@ final class MigrateJob {
         if (command.switchAsked && !switches && !command.redirect.isBlank()) {
             service.redirectAgain(command.redirect);
         }
-        return follow(service.start(preview, accepted, command.rate), preview, switches);
+        return follow(service.start(preview, accepted, command.rate, () -> {}), preview, switches);
     }
 
     private boolean isConfirmed(boolean wasAskedBefore) {
@@ -100,10 +100,22 @@ final class MigrateJob {
         }
         List<Notice> notes = work.get();
         notes.forEach(note -> say(List.of("[NOTE] " + words.of(note))));
+        boolean isVerified = isVerified(notes)
+                && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
+        String checks = " Checked: its keys, its login and its files are gone."
+                + (command.reopen ? " The users have their previous rights." : "");
         console.tell(
-                () -> new FinishedDocument(true, notes.stream().map(this::note).toList()),
-                () -> console.println("[OK] The migration is finished. Its keys and files are deleted."));
+                () -> new FinishedDocument(true, isVerified, notes.stream().map(this::note).toList()),
+                () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
         return 0;
+    }
+
+    private static boolean isVerified(List<Notice> notes) {
+        return notes.stream().noneMatch(note -> note.kind().isDoubt());
+    }
+
+    private static String mark(boolean isVerified) {
+        return isVerified ? "[OK] " : "[WARNING] Done, not verified: ";
     }
 
     private int follow(Migration migration, MigrationPreview preview, boolean switches) {
@@ -146,12 +158,13 @@ final class MigrateJob {
             MigrationStatus last = migration.status();
             tell(last, false);
             Optional<Notice> failure = last.phase() == Phase.FAILED ? last.trouble() : failure(switched);
-            String wayOn = "Applications use " + last.from() + ". With --resume, " + last.to()
+            String wayOn = "Applications must use " + last.from() + ". With --resume, " + last.to()
                     + " follows it again. --finish ends the migration.";
             if (failure.isPresent()) {
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + wayOn);
             }
-            console.tell(() -> document(preview, Optional.of(last)), () -> console.println("[OK] " + wayOn));
+            String mark = last.pauseMillis().isPresent() ? mark(isVerified(last.notes())) : "[STOPPED] ";
+            console.tell(() -> document(preview, Optional.of(last)), () -> console.println(mark + wayOn));
             return 0;
         }
     }
@@ -206,6 +219,8 @@ final class MigrateJob {
                 + switch (notice.kind()) {
                     case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";
                     case NOT_BEGUN -> " Start it without --resume and --finish.";
+                    case LEFT_READ_ONLY ->
+                        " \"clusterarium migrate " + notice.facts().getFirst() + " --finish --reopen\" gives them back.";
                     default -> option == null ? "" : " " + option + " accepts this.";
                 };
     }
@@ -239,7 +254,7 @@ final class MigrateJob {
             long expectedMillis,
             @JsonUnwrapped @Nullable Result result) {}
 
-    record FinishedDocument(boolean ok, List<Note> notes) {}
+    record FinishedDocument(boolean ok, boolean verified, List<Note> notes) {}
 
     record Note(Kind kind, String text) {}
 
@@ -249,6 +264,7 @@ final class MigrateJob {
             long differences,
             long switches,
             OptionalLong pauseMillis,
+            boolean verified,
             List<Key> differentKeys) {
         static Result of(MigrationStatus last) {
             return new Result(
@@ -257,6 +273,7 @@ final class MigrateJob {
                     last.comparison().differences(),
                     last.switches(),
                     last.pauseMillis(),
+                    last.pauseMillis().isPresent() && isVerified(last.notes()),
                     last.comparison().examples().stream()
                             .map(one -> new Key(
                                     one.key().name(),

@@ -66,7 +66,7 @@ public final class MigrationSide implements AutoCloseable {
                                 .routes()
                                 .reachable(opinion.master().instance().address()));
         List<NodeAddress> servers = connection.addresses();
-        return new Side(settings.name(), settings.ssh().host(), connection.gateway(), servers, named);
+        return new Side(settings.name(), settings.ssh().host(), connection.gateway(), settings.seeds(), servers, named);
     }
 
     private static Optional<String> master(Connection connection, ConnectionSettings settings, Migrations.End end) {

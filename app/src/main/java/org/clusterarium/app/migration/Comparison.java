@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -19,6 +20,7 @@ import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus.Difference;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Replay;
 import org.clusterarium.model.topology.HashSlot;
@@ -29,10 +31,11 @@ import org.slf4j.LoggerFactory;
  * Compares all keys of both sides on a thread of its own, and has those that differ copied again. Without a stream, this is also how keys are copied.
  *
  * <p>While clients write, keys differ only because the target is a moment behind. A key counts as a difference if it still differs when the target has caught
- * up, and no command has changed it meanwhile.
+ * up, and no command has changed it meanwhile. It is read again after its repair.
  */
 final class Comparison implements AutoCloseable {
     private static final int MOST_SUSPECTS = 2_000;
+    private static final int MAX_REPAIRS = 3;
     private static final long WAIT_MILLIS = 5;
     private static final long IDLE_MILLIS = 25;
     private static final long BETWEEN_SCANS_MILLIS = 1_000;
@@ -49,6 +52,9 @@ final class Comparison implements AutoCloseable {
     private final Map<Key, Boolean> watched = new ConcurrentHashMap<>();
 
     private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
+    /** Differences that must be read back, and whether the follower has copied each. */
+    private final Map<Key, Boolean> repairs = new ConcurrentHashMap<>();
+
     private final Set<Key> unequal = new LinkedHashSet<>();
     private volatile int cleared;
     private volatile int started;
@@ -56,9 +62,13 @@ final class Comparison implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile Optional<MigrationException> failure = Optional.empty();
     private long changes;
+    private boolean isLossExcluded;
 
-    /** @param kind empty if the key is copied again without being a difference */
-    private record Suspect(Key key, Optional<Difference.Kind> kind) {}
+    /**
+     * @param kind empty if the key is copied again without being a difference
+     * @param isNew false if it was repaired before
+     */
+    private record Suspect(Key key, Optional<Difference.Kind> kind, boolean isNew) {}
 
     /** Ends a pass that would prove nothing. */
     private static final class RestartException extends RuntimeException {
@@ -98,17 +108,30 @@ final class Comparison implements AutoCloseable {
         }
     }
 
+    /** The follower writes these keys anew in its current round. */
+    void copied(Collection<Key> keys) {
+        changed(keys);
+        keys.forEach(key -> repairs.replace(key, true));
+    }
+
     /** For the follower, which copies the keys again. Throws what has ended the comparison. */
     void takeSuspects(Replay replay) {
         failure.ifPresent(why -> {
             throw why;
         });
         while (replay.staleKeys() < MOST_SUSPECTS && !suspects.isEmpty()) {
-            Suspect suspect = suspects.remove();
-            if (Boolean.FALSE.equals(watched.remove(suspect.key())) && !replay.isInDoubt(suspect.key())) {
-                suspect.kind().ifPresent(kind -> progress.differs(suspect.key(), kind));
+            Suspect suspect = suspects.element();
+            if (Boolean.FALSE.equals(watched.remove(suspect.key()))
+                    && !replay.isInDoubt(suspect.key())
+                    && suspect.kind().isPresent()) {
+                repairs.put(suspect.key(), false);
+                if (suspect.isNew()) {
+                    progress.differs(suspect.key(), suspect.kind().get());
+                }
             }
             replay.distrust(suspect.key());
+            // only now: the comparison takes an empty queue to mean that all repairs are listed
+            suspects.remove();
         }
     }
 
@@ -147,7 +170,9 @@ final class Comparison implements AutoCloseable {
         awaitTarget();
         progress.comparedKeys.set(0);
         unequal.clear();
+        repairs.clear();
         changes = 0;
+        isLossExcluded = run.streams.isScanning();
         if (run.streams.isScanning() && (cleared > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
         }
@@ -257,18 +282,58 @@ final class Comparison implements AutoCloseable {
     private void confirm() {
         List<Key> keys = List.copyOf(unequal);
         unequal.clear();
+        for (int round = 0; !keys.isEmpty(); round++) {
+            repair(keys, round == 0);
+            keys = awaitRepairs();
+            if (!keys.isEmpty() && round == MAX_REPAIRS) {
+                giveUp(keys);
+                return;
+            } else if (!keys.isEmpty() && round > 0) {
+                // fields that are expiring differ until both sides have deleted them
+                Pace.sleep(BETWEEN_SCANS_MILLIS);
+            }
+        }
+    }
+
+    /** Returns the keys that were differences, once the follower has copied them. */
+    private List<Key> awaitRepairs() {
+        while (!run.streams.isScanning() && (!suspects.isEmpty() || repairs.containsValue(false))) {
+            proceed();
+            run.streams.arrived();
+            Pace.sleep(1);
+        }
+        List<Key> keys = List.copyOf(repairs.keySet());
+        repairs.clear();
+        return keys;
+    }
+
+    /** Values of modules can differ in their bytes alone, and the user may have accepted that the target evicts keys. */
+    private void giveUp(List<Key> keys) {
+        if (!run.values.accepted().contains(Kind.LOW_MEMORY)) {
+            for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+                read(source, run.from, portion).forEach((key, value) -> {
+                    if (value.payload().filter(PortableValue::isOfModule).isEmpty()) {
+                        throw new MigrationException(Kind.NOT_REPAIRED, run.to.name(), key.id().name());
+                    }
+                });
+            }
+        }
+        progress.note(Notice.of(Kind.STILL_DIFFERENT, run.to.name(), keys.getFirst().id().name()));
+    }
+
+    private void repair(List<Key> keys, boolean isNew) {
         for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
             if (run.streams.isScanning() && !run.values.keepsModules()) {
-                portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty())));
+                portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty(), isNew)));
                 changes += portion.size();
             } else {
-                confirm(portion);
+                confirm(portion, isNew);
             }
             run.streams.arrived();
         }
     }
 
-    private void confirm(List<Key> keys) {
+    private void confirm(List<Key> keys, boolean isNew) {
         keys.forEach(key -> watched.put(key, false));
         Map<Key, KeyValue> original = read(source, run.from, keys);
         awaitTarget();
@@ -282,10 +347,16 @@ final class Comparison implements AutoCloseable {
             if (isRead && kind.isEmpty()) {
                 watched.remove(key);
             } else {
+                if (!isLossExcluded
+                        && kind.equals(Optional.of(Difference.Kind.EXTRA))
+                        && Boolean.FALSE.equals(watched.get(key))) {
+                    requireNoLoss(run.from.last(), run.to.last());
+                    isLossExcluded = true;
+                }
                 boolean isExpiring = Stream.of(one, other)
                         .anyMatch(
                                 value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
-                suspects.add(new Suspect(key, kind.filter(any -> !isExpiring && !run.streams.isScanning())));
+                suspects.add(new Suspect(key, kind.filter(any -> !isExpiring && !run.streams.isScanning()), isNew));
                 changes++;
             }
         }

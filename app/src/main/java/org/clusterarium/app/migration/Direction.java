@@ -63,7 +63,7 @@ final class Direction implements AutoCloseable {
                 throw new MigrationException(trouble.get());
             }
             boolean hasMore = !progress.isPaused() && work();
-            progress.waitsFor(trouble);
+            progress.waitsFor(trouble.or(this::refusedWrites));
             if (!hasMore) {
                 streams.await(IDLE_MILLIS);
             }
@@ -76,10 +76,17 @@ final class Direction implements AutoCloseable {
         }
     }
 
+    private Optional<Notice> refusedWrites() {
+        return target.isDenying() && !access.closed().isEmpty()
+                ? Optional.of(Notice.of(Notice.Kind.WRITES_REFUSED, to.name(), from.name()))
+                : Optional.empty();
+    }
+
     /** One round. Returns whether more is waiting. */
     boolean work() {
         try {
             if (follower == null) {
+                to.requireNamedMaster();
                 access.keepClosed();
                 follower = new Follower(this);
                 comparison.isDue();
@@ -111,6 +118,26 @@ final class Direction implements AutoCloseable {
             follower.close();
         }
         follower = null;
+    }
+
+    /** @throws MigrationException if the last comparison may no longer hold. A new one then begins */
+    void requireSameTarget() {
+        try {
+            target.requireSameMasters();
+            if (follower == null || follower.hasTargetChanged()) {
+                throw new MigrationException(Notice.Kind.TARGET_CHANGED, to.name());
+            }
+        } catch (MigrationException changed) {
+            forget();
+            throw changed;
+        }
+    }
+
+    /** What {@link #requireSameTarget} has shown. */
+    Notice proof() {
+        return follower != null && follower.isCountingWrites()
+                ? Notice.of(Notice.Kind.TARGET_CHECKED, to.name(), progress.comparedKeys.get())
+                : Notice.of(Notice.Kind.NOT_TOLD, to.name(), "INFO commandstats");
     }
 
     /** Whether the target has everything that was read. */

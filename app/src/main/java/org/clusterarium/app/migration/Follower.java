@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.clusterarium.app.migration.Spool.SpoolReader;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.CommandKeys;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
@@ -22,6 +24,8 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Position;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.migration.Replay.Expiring;
+import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +51,14 @@ final class Follower implements AutoCloseable {
     private final Links source;
     private final CommandKeys commands;
     private final Replay replay;
+    private final WriteCounter writes;
     private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
     private Optional<Streams.Goal> settling = Optional.empty();
     private long checkpointMillis = Pace.millis();
     private long currentMillis = Pace.millis();
     private boolean areLibrariesDue = true;
     private boolean isCopying;
-    private boolean mayExpire;
+    private Expiring expiring = Expiring.NOTHING;
 
     /** How far one stream has been read. */
     private static final class Cursor {
@@ -81,9 +86,9 @@ final class Follower implements AutoCloseable {
         target.connect();
         Layout from = run.from.complete();
         NodeCommand table = NodeCommand.of("COMMAND");
-        commands = new CommandKeys(
-                source.ask(from.addresses().getFirst(), table),
-                target.links().ask(target.layout().addresses().getFirst(), table));
+        NodeReply ofTarget = target.links().ask(target.layout().addresses().getFirst(), table);
+        commands = new CommandKeys(source.ask(from.addresses().getFirst(), table), ofTarget);
+        writes = target.countWrites(new WriteCommands(ofTarget));
         run.unknownCommands.forEach(commands::refused);
 
         replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
@@ -226,9 +231,7 @@ final class Follower implements AutoCloseable {
 
     /** Returns whether the stream goes on. */
     private boolean accept(Cursor cursor, NodeCommand command) {
-        mayExpire |= target.hasExpiringKeys()
-                || command.name().equals("PEXPIREAT")
-                || command.name().equals("SET") && command.size() > 3;
+        expiring = expiring.or(target.expiring()).or(Expiring.after(command));
         Position position = cursor.position();
         List<Key> keys = commands.of(position.database(), command);
         if (!keys.isEmpty()) {
@@ -236,7 +239,7 @@ final class Follower implements AutoCloseable {
                     keys.stream().filter(key -> run.values.has(key.database())).toList();
             run.comparison.changed(kept);
             if (kept.size() == keys.size()) {
-                replay.accept(cursor.spool.number(), position, command, keys, mayExpire);
+                replay.accept(cursor.spool.number(), position, command, keys, expiring);
             } else {
                 kept.forEach(replay::distrust);
             }
@@ -310,7 +313,7 @@ final class Follower implements AutoCloseable {
                         spool.get().positionOf(value.offset().orElseThrow()));
             }
         });
-        run.comparison.changed(read.keySet());
+        run.comparison.copied(read.keySet());
         return before - replay.staleKeys();
     }
 
@@ -379,6 +382,21 @@ final class Follower implements AutoCloseable {
         });
         apply();
         target.watchMemory();
+    }
+
+    /** Whether the target has run other writes than this follower has sent, or one of its masters has lost its positions. Asks the masters. */
+    boolean hasTargetChanged() {
+        int slots = PositionKeys.count(run.from.last(), target.layout());
+        IntStream firstSlots = target.layout().masters().stream()
+                .flatMapToInt(master -> master.slots().stream().limit(1))
+                .filter(slot -> slot < slots);
+        return writes.differs()
+                || !target.positions(firstSlots).entrySet().stream()
+                        .allMatch(stored -> replay.isStored(stored.getKey(), stored.getValue()));
+    }
+
+    boolean isCountingWrites() {
+        return writes.isCounting();
     }
 
     void compareLibraries() {

@@ -16,7 +16,9 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
@@ -54,12 +56,8 @@ final class Inspection {
             InfoReply info = links.info(master.address(), "default");
             ReportedVersion.of(info).ifPresent(versions::add);
             memory.add(memory(master, info));
-            for (Map.Entry<Integer, Long> database : info.keysByDatabase().entrySet()) {
-                keys.merge(database.getKey(), database.getValue(), Long::sum);
-                String field = "db" + database.getKey();
-                expiringHashes += info.part(field, "subexpiry").orElse(0)
-                        + info.part(field, "keys_with_volatile_items").orElse(0);
-            }
+            info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
+            expiringHashes += expiringHashes(info);
         }
         return new Inventory(
                 side.name(),
@@ -72,14 +70,54 @@ final class Inspection {
                         links.tryAsk(first, NodeCommand.of("MODULE", "LIST")).items().stream()
                                 .map(module -> module.fields().get("name")),
                         "lua"),
-                names(links.tryAsk(first, NodeCommand.of("ACL", "USERS")).items().stream(), WriteAccess.USER),
+                users(),
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
                 refusedReplication(),
                 refusedSwitch(),
                 links.parameter(first, "repl-backlog-size").orElse(0),
-                links.parameter(first, "min-replicas-to-write").orElse(0) > 0);
+                links.parameter(first, "min-replicas-to-write").orElse(0) > 0,
+                layout.addresses().stream().flatMap(master -> clock(master).stream()).toList(),
+                side.unnamedMaster());
+    }
+
+    static long expiringHashes(InfoReply info) {
+        return info.keysByDatabase().keySet().stream()
+                .mapToLong(database -> info.part("db" + database, "subexpiry").orElse(0)
+                        + info.part("db" + database, "keys_with_volatile_items").orElse(0))
+                .sum();
+    }
+
+    private Optional<Inventory.Clock> clock(NodeAddress server) {
+        long asked = System.currentTimeMillis();
+        List<Long> time = links.tryAsk(server, NodeCommand.of("TIME")).items().stream()
+                .flatMap(part -> part.text().filter(text -> text.matches("[0-9]{1,12}")).stream())
+                .map(Long::valueOf)
+                .toList();
+        if (time.size() != 2) {
+            return Optional.empty();
+        }
+        long millis = time.getFirst() * 1_000 + time.getLast() / 1_000;
+        return Optional.of(new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
+    }
+
+    /** Each server has users of its own. */
+    private Inventory.Users users() {
+        List<AclUser> users = layout.addresses().stream()
+                .filter(master -> links.tryAsk(master, NodeCommand.of("ACL", "USERS")).isOk()
+                        && links.tryAsk(master, NodeCommand.of("ACL", "GETUSER", "default")).isOk())
+                .flatMap(master -> AclUser.all(links, master).stream())
+                .toList();
+        WriteCommands writes = new WriteCommands(links.tryAsk(first, NodeCommand.of("COMMAND")));
+        return new Inventory.Users(
+                users.stream().map(AclUser::name).filter(name -> !MigrationUsers.contains(name)).collect(Collectors.toSet()),
+                users.stream()
+                        .filter(user -> user.selectors().stream().anyMatch(writes::mayBePermittedBy))
+                        .map(AclUser::name)
+                        .collect(Collectors.toSet()),
+                users.stream().anyMatch(user -> user.name().equals("default") && user.isOn() && user.flags().contains("nopass")),
+                users.stream().anyMatch(user -> MigrationUsers.originalOf(user.name()).isPresent()));
     }
 
     private static Inventory.Memory memory(Layout.Master master, InfoReply info) {
@@ -154,6 +192,8 @@ final class Inspection {
                         "CLIENT KILL ID 1",
                         "ACL USERS",
                         "ACL GETUSER default",
+                        "ACL DRYRUN default PING",
+                        "ACL DELUSER default",
                         "ACL SETUSER default")
                 .map(line -> line.split(" "))
                 .filter(words ->

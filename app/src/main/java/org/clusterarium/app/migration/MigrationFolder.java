@@ -12,6 +12,7 @@ import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.app.storage.ProcessLock;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.text.RecordFile;
 
@@ -101,9 +102,12 @@ final class MigrationFolder implements AutoCloseable {
         return next;
     }
 
-    void delete() {
+    /** Returns a notice if files are left. */
+    Optional<Notice> delete() {
         close();
         Folders.delete(path);
+        return Optional.of(Notice.of(Kind.NOT_DELETED, String.valueOf(path.getParent()), String.valueOf(path.getFileName())))
+                .filter(any -> Files.exists(path));
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.clusterarium.app.migration;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.clusterarium.app.fleet.SystemCommands;
+import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
@@ -41,6 +43,7 @@ public final class MigrationRun implements Migration {
 
     private final MigrationFolder folder;
     private final Set<Kind> accepted;
+    private final Runnable permission;
     private final Progress progress = new Progress();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicReference<@Nullable Request> request = new AtomicReference<>();
@@ -57,6 +60,7 @@ public final class MigrationRun implements Migration {
         private final boolean areWritesStopped;
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private int tries;
+        private int targetChanges;
         private long notBeforeMillis = Pace.millis();
 
         Request(String redirect, boolean areWritesStopped) {
@@ -65,8 +69,9 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    MigrationRun(MigrationFolder folder, Side from, Side to, MigrationPreview preview, Set<Kind> accepted) {
+    MigrationRun(MigrationFolder folder, Side from, Side to, MigrationPreview preview, Set<Kind> accepted, Runnable permission) {
         this.folder = folder;
+        this.permission = permission;
         this.from = new WriteAccess(from, folder.record().from().name(), folder);
         this.to = new WriteAccess(to, folder.record().to().name(), folder);
         this.preview = preview;
@@ -86,6 +91,7 @@ public final class MigrationRun implements Migration {
                 }
                 while (!progress.isStopping()) {
                     Objects.requireNonNull(direction).step();
+                    permission.run();
                     switchIfDue(Objects.requireNonNull(direction));
                     from.openLate();
                 }
@@ -138,7 +144,10 @@ public final class MigrationRun implements Migration {
                 wanted.done.complete(null);
             }
         } catch (MigrationException e) {
-            if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
+            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MOST_UNQUIET_SCANS) {
+                request.set(null);
+                wanted.done.completeExceptionally(new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
+            } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
                 progress.note(e.notice());
                 wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
             } else {
@@ -175,9 +184,16 @@ public final class MigrationRun implements Migration {
         if (risk.isPresent() && !wanted.areWritesStopped) {
             throw new MigrationException(risk.get());
         }
+        now.notices().stream()
+                .filter(notice -> notice.kind().level() == Notice.Level.REFUSAL)
+                .findFirst()
+                .ifPresent(refusal -> {
+                    throw new MigrationException(refusal);
+                });
         Switch change =
                 new Switch(current, from, to, folder, now.from().refusedSwitch().isEmpty());
-        change.run(wanted.redirect, now.to().refusedReplication().isEmpty());
+        change.run(wanted.redirect, now.to().refusedReplication().isEmpty(), now.from().users().writingBySelector());
+        noteChecks(current, now);
         WriteAccess left = from;
         from = to;
         to = left;
@@ -196,6 +212,17 @@ public final class MigrationRun implements Migration {
             folder.deleteOtherStreams();
         }
         tidyUp(next);
+    }
+
+    private void noteChecks(Direction current, MigrationPreview now) {
+        progress.note(current.proof());
+        for (Inventory side : List.of(now.from(), now.to())) {
+            if (side.clocks().size() < side.layout().masters().size()) {
+                progress.note(Notice.of(Kind.NOT_TOLD, side.name(), "TIME"));
+            }
+        }
+        progress.note(Notice.of(now.switchRisk().isEmpty() ? Kind.SOURCE_CHECKED : Kind.STILL_WRITABLE, now.from().name()));
+        from.stillClosed().ifPresent(progress::note);
     }
 
     /** For what must be done although a server is failing over. */
@@ -250,8 +277,11 @@ public final class MigrationRun implements Migration {
         persistently(() -> {
             deletePositions(
                     from, PositionKeys.count(from.side().last(), to.side().last()));
-            from.deleteUser();
+            from.deleteUser().forEach(progress::note);
             current.streams.goal(from.links()).ifPresent(goal -> Pace.await(BETWEEN_TRIES_MILLIS, goal::isOnDisk));
+            if (folder.record().switches() > 1) {
+                from.savedRights().ifPresent(progress::note);
+            }
         });
     }
 

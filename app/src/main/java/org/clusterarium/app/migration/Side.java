@@ -34,13 +34,16 @@ public final class Side {
     private final String way;
     private final ServerGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
+    private final List<NodeAddress> seeds;
     private final Set<NodeAddress> known = new LinkedHashSet<>();
+    private volatile List<String> recorded = List.of();
     private volatile boolean hasSentinels;
     private volatile Layout last = new Layout(false, List.of(), List.of());
 
     /**
      * @param way the SSH server behind which it is, or empty: the same address can be another server there
      * @param gateway in mode OPERATE
+     * @param seeds the addresses that the user has named
      * @param servers where they are reached
      * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels, or if none answers
      */
@@ -48,11 +51,13 @@ public final class Side {
             String name,
             String way,
             ServerGateway gateway,
+            List<NodeAddress> seeds,
             List<NodeAddress> servers,
             Supplier<Optional<NodeAddress>> sentinels) {
         this.name = name;
         this.way = way;
         this.gateway = gateway;
+        this.seeds = seeds;
         this.sentinels = sentinels;
         known.addAll(servers);
         gateway.patience(PATIENCE);
@@ -129,9 +134,45 @@ public final class Side {
 
     /** By which a migration recognises the deployment when it is resumed. */
     List<String> places() {
-        return last.servers().stream()
-                .map(server -> (way.isEmpty() ? "" : way + "/") + server.hostAndPort())
+        return last.servers().stream().map(this::place).toList();
+    }
+
+    private String place(NodeAddress server) {
+        return (way.isEmpty() ? "" : way + "/") + server.hostAndPort();
+    }
+
+    /** The migration has begun with these {@link #places}. From now on, the master may move among them. */
+    void recognise(List<String> places) {
+        recorded = places;
+    }
+
+    /** The master of the last look, if the user has named only replicas of it. They may belong to a deployment that the user does not mean. */
+    Optional<String> unnamedMaster() {
+        Layout layout = last;
+        if (layout.isCluster() || hasSentinels && !recorded.isEmpty()) {
+            return Optional.empty();
+        }
+        return layout.addresses().stream()
+                .filter(master -> !recorded.contains(place(master)) && areSeedsReplicas())
+                .map(NodeAddress::hostAndPort)
+                .findFirst();
+    }
+
+    private boolean areSeedsReplicas() {
+        List<String> roles = NodeQueries.each(seeds, seed -> gateway.watcher().send(seed, NodeCommand.of("INFO", "replication")))
+                .values().stream()
+                .filter(NodeReply::answered)
+                .map(reply -> InfoReply.of(reply).text("role").orElse(""))
                 .toList();
+        return !roles.isEmpty() && roles.stream().allMatch("slave"::equals);
+    }
+
+    /** @throws MigrationException if there is an {@link #unnamedMaster} now */
+    void requireNamedMaster() {
+        complete();
+        unnamedMaster().ifPresent(master -> {
+            throw new MigrationException(Kind.TARGET_IS_REPLICA, name, master);
+        });
     }
 
     /** @param purpose the command that the audit log gets */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -25,6 +26,7 @@ import org.clusterarium.model.topology.NodeAddress;
  *   <li>The masters of the source pause writes. The pause ends by itself, also if this process dies.
  *   <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
  *   <li>The source becomes read-only.
+ *   <li>The target shows that it has not changed since the comparison.
  *   <li>The replication offsets of the target are saved. The old deployment will follow from there, without a copy.
  * </ol>
  */
@@ -55,13 +57,14 @@ final class Switch {
      * Returns when the record names the target as the deployment in use.
      *
      * @param canFollow whether the target accepts replicas
+     * @param writingUsers of the source, which the user knows to keep the right to write
      * @throws MigrationException if it has not switched
      */
-    void run(String redirect, boolean canFollow) {
+    void run(String redirect, boolean canFollow, Set<String> writingUsers) {
         source.links().close();
         target.links().close();
         Layout from = source.side().complete();
-        requireSameTarget();
+        direction.requireSameTarget();
         if (canFollow) {
             direction.target.layout().addresses().forEach(this::createBacklog);
         }
@@ -78,6 +81,7 @@ final class Switch {
                         .change(Links.each(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
                 drain(DRAIN_MILLIS, direction::isClean);
                 source.close(from);
+                source.requireClosed(from, writingUsers);
             }
             if (!source.side().complete().processes().equals(from.processes())) {
                 throw new MigrationException(Kind.NO_MASTER, source.side().name());
@@ -86,7 +90,7 @@ final class Switch {
             drain(DRAIN_MILLIS, direction::isClean);
             awaitReplicas();
             direction.target.watchMemory();
-            requireSameTarget();
+            direction.requireSameTarget();
             saveOffsets(canFollow);
             folder.save(folder.record().switched(redirect));
         } catch (RuntimeException e) {
@@ -94,15 +98,6 @@ final class Switch {
             throw e;
         } finally {
             direction.progress.hurry(false);
-        }
-    }
-
-    private void requireSameTarget() {
-        try {
-            direction.target.requireSameMasters();
-        } catch (MigrationException changed) {
-            direction.forget();
-            throw changed;
         }
     }
 

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -25,8 +28,10 @@ import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Replay.Expiring;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.Transaction.Write;
+import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -42,6 +47,7 @@ final class Target implements AutoCloseable {
     /** For a slot that is moving. After that the user is told. */
     private static final long PATIENCE_MILLIS = 5_000;
 
+    private static final long DENIED_MILLIS = 10_000;
     private static final long RETRY_MILLIS = 20;
     private static final long SLOW_RETRY_MILLIS = 625;
     private static final long USUAL_BULK_BYTES = 512 << 20;
@@ -52,7 +58,10 @@ final class Target implements AutoCloseable {
     private final Progress progress;
     private Layout layout;
     private final Map<NodeAddress, Long> evictedKeys = new HashMap<>();
-    private boolean hasExpiringKeys;
+    private final Map<NodeAddress, Long> deniedCommands = new HashMap<>();
+    private OptionalLong deniedMillis = OptionalLong.empty();
+    private Expiring expiring = Expiring.NOTHING;
+    private Consumer<NodeCommand> confirmed = command -> {};
     private long longestWord = USUAL_BULK_BYTES;
 
     /** Throws unless the user has accepted the risk. */
@@ -104,6 +113,13 @@ final class Target implements AutoCloseable {
         }
     }
 
+    /** Begins to count writes anew. */
+    WriteCounter countWrites(WriteCommands commands) {
+        WriteCounter counter = new WriteCounter(links, layout.addresses(), commands);
+        confirmed = counter::sent;
+        return counter;
+    }
+
     /** @throws MigrationException if a master has failed over or restarted since {@link #connect}: it may have lost writes */
     void requireSameMasters() {
         Layout now = side.complete();
@@ -122,13 +138,18 @@ final class Target implements AutoCloseable {
 
     /** The answers to HGETALL of the position keys of the first slots. */
     List<NodeReply> positions(int slots) {
-        NodeReply[] stored = new NodeReply[slots];
-        List<Transaction> questions = IntStream.range(0, slots)
+        return List.copyOf(positions(IntStream.range(0, slots)).values());
+    }
+
+    /** The same for any slots. */
+    SortedMap<Integer, NodeReply> positions(IntStream slots) {
+        SortedMap<Integer, NodeReply> stored = new TreeMap<>();
+        List<Transaction> questions = slots
                 .mapToObj(slot -> new Transaction(
                         slot, List.of(new Write(0, NodeCommand.of("HGETALL", PositionKeys.of(slot)), List.of()))))
                 .toList();
-        run(questions, false, (question, replies) -> stored[question.slot()] = replies.getFirst());
-        return List.of(stored);
+        run(questions, false, (question, replies) -> stored.put(question.slot(), replies.getFirst()));
+        return stored;
     }
 
     /**
@@ -212,7 +233,10 @@ final class Target implements AutoCloseable {
                 List<NodeReply> own = replies.subList(at, at + writes.size());
                 at += writes.size();
                 refusal(part, writes, own, isAtomic && !part.isSingle())
-                        .ifPresentOrElse(why -> refused.put(part, why), () -> done.accept(part, own));
+                        .ifPresentOrElse(why -> refused.put(part, why), () -> {
+                            part.writes().forEach(write -> confirmed.accept(write.command()));
+                            done.accept(part, own);
+                        });
             }
         });
         return refused;
@@ -291,11 +315,14 @@ final class Target implements AutoCloseable {
 
     /** @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that */
     void watchMemory() {
-        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace")))
+        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace", "errorstats")))
                 .forEach((master, replies) -> {
                     InfoReply info = InfoReply.of(replies.getFirst());
-                    hasExpiringKeys |= info.hasVolatileKeys()
-                            || info.number("expired_keys").orElse(0) > 0;
+                    expiring = expiring.or(expiring(info));
+                    long denied = info.part("errorstat_NOPERM", "count").orElse(0);
+                    if (denied > Objects.requireNonNullElse(deniedCommands.put(master, denied), denied)) {
+                        deniedMillis = OptionalLong.of(Pace.millis());
+                    }
                     long now = info.number("evicted_keys").orElse(0);
                     if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
                         risks.require(Kind.EVICTED, master.hostAndPort());
@@ -303,9 +330,21 @@ final class Target implements AutoCloseable {
                 });
     }
 
+    private static Expiring expiring(InfoReply info) {
+        if (Inspection.expiringHashes(info) + info.number("expired_subkeys").orElse(0) + info.number("expired_fields").orElse(0) > 0) {
+            return Expiring.FIELDS;
+        }
+        return info.hasVolatileKeys() || info.number("expired_keys").orElse(0) > 0 ? Expiring.KEYS : Expiring.NOTHING;
+    }
+
     /** As of the last {@link #watchMemory}. */
-    boolean hasExpiringKeys() {
-        return hasExpiringKeys;
+    Expiring expiring() {
+        return expiring;
+    }
+
+    /** Whether {@link #watchMemory} has seen a master answer NOPERM in the last seconds. */
+    boolean isDenying() {
+        return deniedMillis.isPresent() && Pace.millis() - deniedMillis.getAsLong() < DENIED_MILLIS;
     }
 
     /** @param keys all in the same database */
@@ -319,6 +358,9 @@ final class Target implements AutoCloseable {
     /** @param slots how many have a position key */
     void deletePositions(int slots) {
         delete(IntStream.range(0, slots).mapToObj(PositionKeys::of).toList());
+        if (positions(slots).stream().anyMatch(stored -> !stored.items().isEmpty())) {
+            throw new MigrationException(Kind.NO_EFFECT, side.name(), "UNLINK");
+        }
     }
 
     @Override

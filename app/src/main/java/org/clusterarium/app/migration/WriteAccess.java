@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord.Rights;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
@@ -22,10 +23,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes a deployment read-only for its applications, and writable again. It takes the right to write from all ACL users. The migration still writes there, as
  * a user of its own whose password only this process knows. For one thread.
+ *
+ * <p>The previous rights are in the record, and in a {@linkplain MigrationUsers#backupOf backup user} on each server. A server saves and forgets its backup
+ * users together with the changed rights.
  */
 final class WriteAccess implements AutoCloseable {
-    static final String USER = "clusterarium-migration";
-
+    private static final String USER = MigrationUsers.WRITER;
     private static final String ALL = "+@all";
     private static final long RETRY_MILLIS = 1_000;
     private static final int FLAGS = 2;
@@ -90,22 +93,24 @@ final class WriteAccess implements AutoCloseable {
                         && !has(fields.get(CATEGORIES), "@write"))
                 .map(fields -> " -" + fields.getFirst().name().orElse(""))
                 .collect(Collectors.joining());
+        recallBackups(layout);
+        record(layout, user -> Optional.of(user).filter(any -> !MigrationUsers.contains(user)));
+    }
+
+    /** Takes into the record what only the servers know of their previous rights. */
+    void recallBackups(Layout layout) {
+        record(layout, MigrationUsers::originalOf);
+    }
+
+    /** @param owner for the name of a user: whose rights it has; empty to leave it out */
+    private void record(Layout layout, Function<String, Optional<String>> owner) {
         List<Rights> all = new ArrayList<>(folder.record().closed());
         for (NodeAddress server : layout.servers()) {
             Set<String> known = at(server).map(Rights::user).collect(Collectors.toSet());
-            for (NodeReply user :
-                    links.ask(server, NodeCommand.of("ACL", "USERS")).items()) {
-                String login = user.text().orElse(USER);
-                if (!login.equals(USER) && !known.contains(login)) {
-                    NodeReply rules = links.ask(server, NodeCommand.of("ACL", "GETUSER", login))
-                            .fields()
-                            .get("commands");
-                    all.add(new Rights(
-                            name,
-                            server.hostAndPort(),
-                            login,
-                            rules == null ? "-@all" : rules.text().orElse("-@all")));
-                }
+            for (AclUser user : AclUser.all(links, server)) {
+                owner.apply(user.name())
+                        .filter(login -> !known.contains(login))
+                        .ifPresent(login -> all.add(new Rights(name, server.hostAndPort(), login, user.commands())));
             }
         }
         if (all.size() > folder.record().closed().size()) {
@@ -123,10 +128,28 @@ final class WriteAccess implements AutoCloseable {
 
     /** After {@link #remember}. Administrators can still move slots. */
     void close(Layout layout) {
+        change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
         change(
                 layout,
-                rights ->
-                        "-@write" + uncategorised + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : ""));
+                rights -> setUser(rights.user(),
+                        "-@write" + uncategorised + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : "")));
+    }
+
+    /** @throws MigrationException if a master would let a user run SET or FLUSHALL, apart from the excepted users */
+    void requireClosed(Layout layout, Set<String> excepted) {
+        Map<NodeAddress, List<NodeCommand>> trials = new HashMap<>();
+        layout.addresses().forEach(master -> trials.put(master, at(master)
+                .map(Rights::user)
+                .filter(user -> !excepted.contains(user))
+                .flatMap(user -> Stream.of(
+                        NodeCommand.of("ACL", "DRYRUN", user, "SET", "key", "value"),
+                        NodeCommand.of("ACL", "DRYRUN", user, "FLUSHALL")))
+                .toList()));
+        links.exchange(trials).forEach((master, replies) -> {
+            if (replies.contains(NodeReply.Text.OK)) {
+                throw new MigrationException(Notice.Kind.NO_EFFECT, master.hostAndPort(), "ACL SETUSER");
+            }
+        });
     }
 
     /** A server that has restarted, or was not there during the switch, would take writes. */
@@ -146,12 +169,35 @@ final class WriteAccess implements AutoCloseable {
         }
         links.close();
         Layout layout = side.look();
-        change(layout, Rights::commands);
+        change(layout, rights -> setUser(rights.user(), rights.commands()));
+        layout.servers().forEach(this::requireOpen);
+        change(layout, WriteAccess::deleteBackup);
         Set<Rights> given = layout.servers().stream().flatMap(this::at).collect(Collectors.toSet());
         folder.save(folder.record()
                 .withClosed(folder.record().closed().stream()
                         .filter(rights -> !given.contains(rights))
                         .toList()));
+    }
+
+    private void requireOpen(NodeAddress server) {
+        Map<String, String> now = AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
+        // Redis 7.0 tells the rules in an order of its own
+        Function<String, Set<String>> words = rules -> Set.copyOf(List.of(rules.split(" ")));
+        if (at(server).anyMatch(rights -> !words.apply(rights.commands()).equals(words.apply(now.getOrDefault(rights.user(), ""))))) {
+            throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
+        }
+    }
+
+    /** The servers that have a file in which they may have saved their users. */
+    Optional<Notice> savedRights() {
+        String servers = side.last().servers().stream()
+                .filter(server -> !links.info(server, "server").text("config_file").orElse("").isEmpty()
+                        || links.tryAsk(server, NodeCommand.of("CONFIG", "GET", "aclfile")).texts().stream()
+                                .skip(1)
+                                .anyMatch(path -> path.length > 0))
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.joining(", "));
+        return Optional.of(Notice.of(Notice.Kind.SAVED_RIGHTS, servers)).filter(any -> !servers.isEmpty());
     }
 
     /** @throws MigrationException unless all masters take writes afterwards */
@@ -168,7 +214,8 @@ final class WriteAccess implements AutoCloseable {
     Optional<Notice> stillClosed() {
         String servers = closed().stream().map(Rights::server).distinct().collect(Collectors.joining(", "));
         String commands = closed().stream()
-                .map(rights -> "ACL SETUSER " + rights.user() + " " + rights.commands())
+                .map(rights -> "ACL SETUSER " + rights.user() + " " + rights.commands() + "; ACL DELUSER "
+                        + MigrationUsers.backupOf(rights.user()))
                 .distinct()
                 .collect(Collectors.joining("; "));
         return Optional.of(Notice.of(Notice.Kind.STILL_READ_ONLY, servers, commands))
@@ -215,24 +262,32 @@ final class WriteAccess implements AutoCloseable {
         }
     }
 
-    private void change(Layout layout, Function<Rights, String> rules) {
+    private void change(Layout layout, Function<Rights, NodeCommand> command) {
         Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
         for (NodeAddress server : layout.servers()) {
-            commands.put(
-                    server,
-                    at(server)
-                            .map(rights -> NodeCommand.of(Stream.concat(
-                                            Stream.of("ACL", "SETUSER", rights.user()),
-                                            Stream.of(rules.apply(rights).split(" ")))
-                                    .toArray()))
-                            .toList());
+            commands.put(server, at(server).map(command).toList());
         }
         links.change(commands);
     }
 
-    /** Deletes the user of the migration, where it exists. */
-    void deleteUser() {
-        side.last().servers().forEach(server -> links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER)));
+    private static NodeCommand setUser(String user, String rules) {
+        return NodeCommand.of(Stream.concat(Stream.of("ACL", "SETUSER", user), Stream.of(rules.split(" "))).toArray());
+    }
+
+    private static NodeCommand deleteBackup(Rights rights) {
+        return NodeCommand.of("ACL", "DELUSER", MigrationUsers.backupOf(rights.user()));
+    }
+
+    /** Deletes the user of the migration, where it exists. Returns the servers that still list it. */
+    List<Notice> deleteUser() {
+        List<Notice> left = new ArrayList<>();
+        for (NodeAddress server : side.last().servers()) {
+            links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER));
+            if (has(links.tryAsk(server, NodeCommand.of("ACL", "USERS")), USER)) {
+                left.add(Notice.of(Notice.Kind.NOT_DELETED, server.hostAndPort(), USER));
+            }
+        }
+        return left;
     }
 
     @Override

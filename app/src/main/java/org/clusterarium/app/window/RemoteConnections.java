@@ -32,6 +32,7 @@ import org.clusterarium.app.storage.Keychain;
 import org.clusterarium.app.storage.Settings;
 import org.clusterarium.app.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
@@ -100,13 +101,20 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 threads);
     }
 
+    private Optional<RemoteSession> session(ConnectionSettings settings) {
+        return Optional.ofNullable(open.get(settings.name()))
+                .filter(used -> used.settings().seeds().equals(settings.seeds()) && used.settings().ssh().equals(settings.ssh()));
+    }
+
+    /** Whether the window is connected to these servers in mode OPERATE. */
+    synchronized boolean isOperating(ConnectionSettings settings) {
+        return session(settings).filter(used -> used.mode() == ConnectionMode.OPERATE).isPresent();
+    }
+
     /** Those with which the window is connected to these servers, or else those of the keychain. */
     synchronized CompletionStage<Secrets> secretsInUse(ConnectionSettings settings) {
-        return Optional.ofNullable(open.get(settings.name()))
-                .map(RemoteSession::settings)
-                .filter(used ->
-                        used.seeds().equals(settings.seeds()) && used.ssh().equals(settings.ssh()))
-                .map(used -> inUse.get(used.name()))
+        return session(settings)
+                .map(used -> inUse.get(settings.name()))
                 .map(CompletableFuture::completedStage)
                 .orElseGet(() -> secretsOf(settings.name()));
     }

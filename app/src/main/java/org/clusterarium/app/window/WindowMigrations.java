@@ -22,6 +22,7 @@ import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.migration.Migration;
+import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Migrations.Outlook;
@@ -29,7 +30,7 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.text.Failures;
 
-/** The migrations of the window. They have connections of their own, so a deployment that the window shows stays in its mode. */
+/** The migrations of the window. They have connections of their own, but change nothing unless the window has both sides in mode OPERATE. */
 final class WindowMigrations implements Migrations, AutoCloseable {
     /** A switch is brought to its end first, and the user's command may take 30 s. */
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -144,6 +145,14 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             return new MigrationService(access.migrations(), source.side(), target.side());
         }
 
+        private void requireOperating() {
+            for (Way way : List.of(source, target)) {
+                if (!connections.isOperating(way.settings)) {
+                    throw new MigrationException(Notice.Kind.OBSERVE, way.settings.name());
+                }
+            }
+        }
+
         private synchronized <T> CompletableFuture<T> later(Supplier<T> task) {
             return work.isShutdown() ? new CompletableFuture<>() : CompletableFuture.supplyAsync(task, work);
         }
@@ -160,9 +169,10 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         public CompletionStage<Migration> start(Set<Notice.Kind> accepted, long keysPerSecond) {
             wasStarted = true;
             return later(() -> {
+                requireOperating();
                 stop();
                 MigrationService service = service();
-                Migration migration = service.start(service.preview(), accepted, keysPerSecond);
+                Migration migration = service.start(service.preview(), accepted, keysPerSecond, this::requireOperating);
                 running = Optional.of(migration);
                 SafeStop onSignal = new SafeStop(
                         migration::stop, "The migration did not stop in time. Nothing is lost: you can resume it.");
@@ -175,6 +185,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         public CompletionStage<List<Notice>> finish(boolean reopens) {
             wasStarted = true;
             return later(() -> {
+                requireOperating();
                 stop();
                 return service().finish(reopens);
             });

@@ -200,7 +200,7 @@ class MigrateJobTest {
                     target,
                     "--yes --switch --redirect false",
                     "your command failed",
-                    "Applications use " + target.address());
+                    "Applications must use " + target.address());
             Path told = folder.resolve("told");
             assertThat(commands.execute(
                             "migrate",

@@ -31,7 +31,7 @@ final class Running implements AutoCloseable {
         Eventually.isTrue("the migration starts", () -> {
             try {
                 MigrationService desk = new MigrationService(folder, from, to);
-                started.set(desk.start(desk.preview(), Set.of(accepted), 0));
+                started.set(desk.start(desk.preview(), Set.of(accepted), 0, () -> {}));
                 return true;
             } catch (MigrationException e) {
                 assertThat(e.isTransient()).as(e.getMessage()).isTrue();

@@ -130,6 +130,7 @@ final class Servers implements AutoCloseable {
                 seed().hostAndPort(),
                 "",
                 gateway,
+                List.of(seed()),
                 all(),
                 () -> named(command -> gateway.watcher().ask(seed(), command)));
     }

@@ -83,6 +83,8 @@ class UnseenOutagesTest {
         assertThat(commands.out()).contains("its min-replicas-to-write is 1, and it would have no replica");
 
         said(replica, "CONFIG", "SET", "min-replicas-max-lag", "0");
+        // a migration creates its own user where it needs it
+        said(master, "ACL", "SETUSER", "clusterarium-migration", "on", ">secret", "+@all", "~*");
         assertThat(check(master, byHand)).as(commands.said()).isZero();
     }
 

@@ -101,6 +101,20 @@ public final class CommandKeys {
                 .toList();
     }
 
+    /** The fields of a hash whose old value or expiry the effect of the command can depend on. */
+    static List<byte[]> fields(NodeCommand command) {
+        return switch (command.name()) {
+            case "HINCRBY", "HINCRBYFLOAT" -> List.of(command.word(2));
+            case "HSETEX" ->
+                after(command, "FIELDS").stream()
+                        .limit(1)
+                        .flatMapToInt(count -> IntStream.iterate(count + 1, at -> at < command.size(), at -> at + 2))
+                        .mapToObj(command::word)
+                        .toList();
+            default -> List.of();
+        };
+    }
+
     /** One command for each key, where that has the same effect; otherwise the command itself. */
     static List<NodeCommand> split(NodeCommand command) {
         List<NodeCommand> parts = new ArrayList<>();

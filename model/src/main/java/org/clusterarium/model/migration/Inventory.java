@@ -21,6 +21,8 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
  * @param refusedReplication why it does not accept this program as a replica; empty if it does
  * @param refusedSwitch the first command of a switch that this user may not send
  * @param isCountingReplicas whether {@code min-replicas-to-write} is set
+ * @param clocks of the masters that answer TIME
+ * @param unnamedMaster as {@code host:port}, if the user has named only its replicas
  */
 public record Inventory(
         String name,
@@ -30,14 +32,29 @@ public record Inventory(
         SortedMap<Integer, Long> keys,
         int databases,
         Set<String> modules,
-        Set<String> users,
+        Users users,
         Set<String> libraries,
         boolean hasFieldExpiry,
         long expiringHashes,
         Optional<String> refusedReplication,
         Optional<String> refusedSwitch,
         long backlogBytes,
-        boolean isCountingReplicas) {
+        boolean isCountingReplicas,
+        List<Clock> clocks,
+        Optional<String> unnamedMaster) {
+
+    /**
+     * The ACL users of the masters, as far as they tell them.
+     *
+     * @param names without the {@link MigrationUsers}
+     * @param writingBySelector those that a switch cannot make read-only
+     * @param isOpen whether clients need no password
+     * @param hasBackups whether a switch has taken rights away that were not given back
+     */
+    public record Users(Set<String> names, Set<String> writingBySelector, boolean isOpen, boolean hasBackups) {}
+
+    /** How far the clock of a server is ahead of this computer's, in milliseconds. The time of the question leaves a range. */
+    public record Clock(String server, long minAheadMillis, long maxAheadMillis) {}
 
     /**
      * Of one master.

@@ -27,10 +27,14 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     /** A position key with its name, as Redis 7.0 stores it. */
     private static final long BYTES_PER_SLOT = 160;
 
+    private static final long MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
+
     public static MigrationPreview of(Inventory from, Inventory to, boolean isResumed) {
         List<Notice> notices = new ArrayList<>();
         if (!Collections.disjoint(from.layout().processes(), to.layout().processes())) {
             notices.add(Notice.of(Kind.SAME_DEPLOYMENT));
+        } else if (to.unnamedMaster().isPresent()) {
+            notices.add(Notice.of(Kind.TARGET_IS_REPLICA, to.name(), to.unnamedMaster().get()));
         } else if (!isResumed && to.allKeys() > 0) {
             notices.add(Notice.of(Kind.TARGET_NOT_EMPTY, to.name(), to.allKeys()));
         }
@@ -38,13 +42,46 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
             if (side.versions().stream().anyMatch(version -> !version.isAtLeast(7, 0))) {
                 notices.add(Notice.of(Kind.TOO_OLD, side.name(), side.products()));
             }
+            if (!isResumed && side.users().hasBackups()) {
+                notices.add(Notice.of(Kind.LEFT_READ_ONLY, side.name()));
+            }
         }
+        from.unnamedMaster().ifPresent(master -> notices.add(Notice.of(Kind.SOURCE_IS_REPLICA, from.name(), master)));
+        clockAhead(to, from).or(() -> clockAhead(from, to)).ifPresent(notices::add);
+        protection(from, to, notices);
         memory(from, to, notices);
         content(from, to, notices);
         replication(from, notices);
         notices.sort(
                 Comparator.comparing((Notice notice) -> notice.kind().level()).reversed());
         return new MigrationPreview(from, to, isResumed, notices);
+    }
+
+    /** Expiry is copied as a point in time, so keys expire too early where the clock is ahead. */
+    private static Optional<Notice> clockAhead(Inventory side, Inventory other) {
+        for (Inventory.Clock early : side.clocks()) {
+            for (Inventory.Clock late : other.clocks()) {
+                long millis = early.minAheadMillis() - late.maxAheadMillis();
+                if (millis > MAX_CLOCK_DIFFERENCE_MILLIS) {
+                    return Optional.of(
+                            Notice.of(Kind.CLOCKS_DIFFER, early.server(), late.server(), Math.round(millis / 1e3)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static void protection(Inventory from, Inventory to, List<Notice> notices) {
+        if (!to.layout().masters().stream().allMatch(Layout.Master::hasReplicas)) {
+            notices.add(Notice.of(Kind.NO_REPLICAS, to.name()));
+        }
+        if (to.users().isOpen() && !from.users().isOpen()) {
+            notices.add(Notice.of(Kind.NO_PASSWORD, to.name()));
+        }
+        Set<String> users = to.users().names();
+        if (!users.isEmpty() && !users.containsAll(from.users().names())) {
+            notices.add(Notice.of(Kind.USERS_MISSING, to.name(), missing(from.users().names(), users)));
+        }
     }
 
     /** Assumes that the data spread evenly over the slots. */
@@ -76,8 +113,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         if (from.expiringHashes() > 0 && !to.hasFieldExpiry()) {
             notices.add(Notice.of(Kind.FIELD_EXPIRY, to.name()));
         }
-        if (!to.users().isEmpty() && !to.users().containsAll(from.users())) {
-            notices.add(Notice.of(Kind.USERS_MISSING, to.name(), missing(from.users(), to.users())));
+        if (PositionKeys.count(from.layout(), to.layout()) > 1) {
+            notices.add(Notice.of(Kind.POSITION_KEYS, to.name(), HashSlot.COUNT, PositionKeys.PREFIX));
         }
         if (to.layout().isCluster() && !from.layout().isCluster()) {
             notices.add(Notice.of(Kind.BECOMES_CLUSTER));
@@ -125,6 +162,14 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
 
     /** Why the program cannot stop the writes of the applications in a switch; empty if it can. */
     public Optional<Notice> switchRisk() {
+        return refusedPause()
+                .or(() -> Optional.of(from.users().writingBySelector())
+                        .filter(users -> !users.isEmpty())
+                        .map(users -> Notice.of(Kind.SELECTORS, from.name(), missing(users, Set.of()))));
+    }
+
+    /** Why the program cannot even pause them; empty if it can. */
+    public Optional<Notice> refusedPause() {
         return from.refusedReplication()
                 .map(why -> "PSYNC")
                 .or(from::refusedSwitch)

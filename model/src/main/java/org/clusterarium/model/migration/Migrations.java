@@ -14,7 +14,7 @@ public interface Migrations {
     /** The migrations that were begun on this computer and not finished. */
     CompletionStage<List<MigrationRecord>> unfinished();
 
-    /** Connects to both sides in mode OPERATE, until the result is closed. */
+    /** Connects to both sides until the result is closed. Everything except a look needs both connections open and in mode OPERATE. */
     Sides open(End source, End target);
 
     /**

@@ -40,6 +40,18 @@ public record Notice(Kind kind, List<Object> facts) {
         TARGET_LOST_WRITES(Level.NOTE),
         SPOOL_DAMAGED(Level.NOTE),
         STILL_READ_ONLY(Level.NOTE),
+        SAVED_RIGHTS(Level.NOTE),
+        SOURCE_IS_REPLICA(Level.NOTE),
+        NO_REPLICAS(Level.NOTE),
+        NO_PASSWORD(Level.NOTE),
+        POSITION_KEYS(Level.NOTE),
+        WRITES_REFUSED(Level.NOTE),
+        TARGET_CHECKED(Level.NOTE),
+        SOURCE_CHECKED(Level.NOTE),
+        NOT_TOLD(Level.NOTE),
+        NOT_DELETED(Level.NOTE),
+        STILL_DIFFERENT(Level.NOTE),
+        STILL_WRITABLE(Level.NOTE),
 
         NO_ANSWER(Level.WAIT),
         NO_MASTER(Level.WAIT),
@@ -47,6 +59,7 @@ public record Notice(Kind kind, List<Object> facts) {
         DISK(Level.WAIT),
         NOT_LOGGED(Level.WAIT),
         SWITCH_POSTPONED(Level.WAIT),
+        TARGET_CHANGED(Level.WAIT),
 
         TARGET_NOT_EMPTY(Level.RISK),
         LOW_MEMORY(Level.RISK),
@@ -56,8 +69,15 @@ public record Notice(Kind kind, List<Object> facts) {
         FIELD_EXPIRY(Level.RISK),
         SOURCE_EMPTY(Level.RISK),
         WRITES_NOT_STOPPED(Level.RISK),
+        SELECTORS(Level.RISK),
 
         SAME_DEPLOYMENT(Level.REFUSAL),
+        TARGET_IS_REPLICA(Level.REFUSAL),
+        LEFT_READ_ONLY(Level.REFUSAL),
+        CLOCKS_DIFFER(Level.REFUSAL),
+        NOT_REPAIRED(Level.REFUSAL),
+        NO_EFFECT(Level.REFUSAL),
+        OBSERVE(Level.REFUSAL),
         TOO_OLD(Level.REFUSAL),
         NOT_PERMITTED(Level.REFUSAL),
         LOGIN_REFUSED(Level.REFUSAL),
@@ -68,6 +88,7 @@ public record Notice(Kind kind, List<Object> facts) {
         IN_USE(Level.REFUSAL),
         ALREADY_BEGUN(Level.REFUSAL),
         NOT_BEGUN(Level.REFUSAL),
+        NOT_CLOSED(Level.REFUSAL),
         FAILED(Level.REFUSAL),
         STILL_WRITTEN(Level.REFUSAL),
         SWITCH_FAILED(Level.REFUSAL),
@@ -81,7 +102,16 @@ public record Notice(Kind kind, List<Object> facts) {
 
         /** The risk that a user accepts to get past this one. */
         public Kind acceptedAs() {
-            return this == EVICTED ? LOW_MEMORY : this;
+            return switch (this) {
+                case EVICTED -> LOW_MEMORY;
+                case SELECTORS -> WRITES_NOT_STOPPED;
+                default -> this;
+            };
+        }
+
+        /** Whether the result of a migration with such a note is not verified. */
+        public boolean isDoubt() {
+            return this == NOT_TOLD || this == NOT_DELETED || this == STILL_DIFFERENT || this == STILL_WRITABLE;
         }
 
         public Level level() {

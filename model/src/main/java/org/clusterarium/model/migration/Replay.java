@@ -39,6 +39,27 @@ public final class Replay {
     private final Set<Key> stale = new LinkedHashSet<>();
     private final Map<Key, Ahead> ahead = new HashMap<>();
 
+    /** What can expire in the target, and be gone there although the source still had it. Each value includes those before it. */
+    public enum Expiring {
+        NOTHING,
+        KEYS,
+        FIELDS;
+
+        public Expiring or(Expiring other) {
+            return other.compareTo(this) > 0 ? other : this;
+        }
+
+        /** What can expire after this command. */
+        public static Expiring after(NodeCommand command) {
+            return switch (command.name()) {
+                case "HPEXPIREAT", "HSETEX" -> FIELDS;
+                case "PEXPIREAT", "MSETEX", "RESTORE", "RESTORE-ASKING" -> KEYS;
+                case "SET" -> command.size() > 3 ? KEYS : NOTHING;
+                default -> NOTHING;
+            };
+        }
+    }
+
     /** The value in the target is that of this position. */
     private record Ahead(int stream, long position) {}
 
@@ -109,6 +130,15 @@ public final class Replay {
         return slots.stream().anyMatch(slot -> slot.wasCopied() || slot.applied(NO_STREAM) >= 0);
     }
 
+    /**
+     * Whether the target still has the positions of a slot. Call this only when it has confirmed all transactions.
+     *
+     * @param stored the answer to HGETALL of the position key
+     */
+    public boolean isStored(int slot, NodeReply stored) {
+        return slots.get(slot).hasPositionsOf(new SlotState(slot, stored));
+    }
+
     /** The slots that have anything of any stream. */
     public SlotSet copiedEarlier() {
         return where(SlotState::wasCopied);
@@ -155,9 +185,8 @@ public final class Replay {
      * Takes a command of a stream.
      *
      * @param keys as {@link CommandKeys#of} finds them; at least one
-     * @param mayExpire whether the target has keys that expire: one may be gone there, although the source still had it
      */
-    public void accept(int stream, Position position, NodeCommand command, List<Key> keys, boolean mayExpire) {
+    public void accept(int stream, Position position, NodeCommand command, List<Key> keys, Expiring expiring) {
         List<NodeCommand> parts = CommandKeys.split(command);
         BitSet touched = new BitSet();
         for (NodeCommand part : parts) {
@@ -172,13 +201,13 @@ public final class Replay {
                 }
             }
             if (!due.isEmpty()) {
-                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), mayExpire);
+                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), expiring);
             }
         }
         touched.stream().forEach(slot -> changing(slot).applied(stream, position.bytes()));
     }
 
-    private void write(int stream, Position position, Write write, boolean isWhole, boolean mayExpire) {
+    private void write(int stream, Position position, Write write, boolean isWhole, Expiring expiring) {
         int number = slotOf(write.keys().getFirst());
         SlotState slot = changing(number);
         String name = write.command().name();
@@ -202,9 +231,14 @@ public final class Replay {
             write.keys().forEach(this::distrust);
             return;
         }
-        if (mayExpire && !name.equals("UNLINK") && !isOverwriting(write.command())) {
+        if (expiring != Expiring.NOTHING && !name.equals("UNLINK") && !isOverwriting(write.command())) {
             write.keys()
                     .forEach(key -> slot.add(new Write(key.database(), NodeCommand.of("EXISTS", key), List.of(key))));
+        }
+        if (expiring == Expiring.FIELDS) {
+            for (byte[] field : CommandKeys.fields(write.command())) {
+                slot.add(new Write(write.database(), NodeCommand.of("HEXISTS", write.keys().getFirst(), field), write.keys()));
+            }
         }
         slot.add(write);
     }

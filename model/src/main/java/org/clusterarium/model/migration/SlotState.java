@@ -86,6 +86,10 @@ final class SlotState {
         return applied.keySet().stream().anyMatch(stream -> stream != Replay.NO_STREAM);
     }
 
+    boolean hasPositionsOf(SlotState other) {
+        return applied.equals(other.applied);
+    }
+
     Set<Key> marked() {
         return marked;
     }

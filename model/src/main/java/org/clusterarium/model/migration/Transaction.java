@@ -48,9 +48,9 @@ public record Transaction(int slot, List<Write> writes) {
      * @param keys that must be read from the source again if the command does not have its effect; none for a value that was read from there
      */
     public record Write(int database, NodeCommand command, List<Key> keys) {
-        /** Their answer is 0 if the key is missing. It may have expired in the target, just before the source gave it more time. */
+        /** Their answer is 0 if the key or field is missing. It may have expired in the target, just before the source gave it more time. */
         private static final Set<String> NEEDING_THE_KEY =
-                Set.of("EXISTS", "PEXPIREAT", "PERSIST", "HPEXPIREAT", "HPERSIST");
+                Set.of("EXISTS", "HEXISTS", "PEXPIREAT", "PERSIST", "HPEXPIREAT", "HPERSIST");
 
         private static final NodeReply ZERO = new NodeReply.Whole(0);
         private static final NodeReply NO_SUCH_FIELD = new NodeReply.Whole(-2);

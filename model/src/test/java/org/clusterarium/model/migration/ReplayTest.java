@@ -73,7 +73,7 @@ class ReplayTest {
 
     private void accept(int stream, long position, String line) {
         NodeCommand command = NodeCommand.of((Object[]) line.split(" "));
-        replay.accept(stream, new Position(position, 0), command, keys.of(0, command), false);
+        replay.accept(stream, new Position(position, 0), command, keys.of(0, command), Replay.Expiring.NOTHING);
     }
 
     /** Returns the writes to the user's keys. */

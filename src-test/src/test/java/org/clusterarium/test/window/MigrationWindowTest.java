@@ -10,9 +10,11 @@ import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.input.KeyCode;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.test.server.Await;
@@ -155,11 +157,15 @@ class MigrationWindowTest {
         inspect("switch");
         press("switch");
         window.awaitText("migration-switched", "Switched to new");
-        window.awaitText("migration-right", "Applications use it");
+        window.awaitText("migration-right", "Takes the writes");
         assertThat(note).content().isEqualToIgnoringNewLines("new");
         assertThat(fresh.cli("MGET", "early", "key:7", "leftover").lines()).containsExactly("1", "value:7");
         assertThat(old.cli("SET", "refused", "1")).contains("NOPERM");
-        awaitState("Ready to switch");
+        awaitState("Ready to switch back");
+        Await.until("the refused write is shown", 60, () -> old.cli("SET", "refused", "1").contains("NOPERM")
+                && window.get(window.node("migration-trouble")::isVisible));
+        window.awaitText("migration-trouble", "old is read-only since the switch");
+        inspect("switched");
 
         window.close();
         fresh.cli("SET", "late", "2");
@@ -170,6 +176,8 @@ class MigrationWindowTest {
         inspect("choice");
         press("preview");
         awaitState("Resume the migration from new to old?");
+        switchMode("old", ConnectionMode.OPERATE);
+        switchMode("new", ConnectionMode.OPERATE);
         press("start");
         window.awaitText("migration-plan-switch", "Switch back");
         press("plan-switch");
@@ -191,6 +199,12 @@ class MigrationWindowTest {
         assertThat(isDisabled("start")).as("without the tick").isTrue();
         inspect("preview");
         press("accept-TARGET_NOT_EMPTY");
+        for (String side : List.of("old", "new")) {
+            press("start");
+            window.awaitText("migration-problem", side + " is not open in mode OPERATE");
+            assertThat(fresh.cli("KEYS", "*")).isEqualTo("leftover");
+            switchMode(side, ConnectionMode.OPERATE);
+        }
         press("start");
         awaitState("Ready to switch");
     }
@@ -199,6 +213,12 @@ class MigrationWindowTest {
         press("stop");
         awaitState("Stopped");
         inspect("stopped");
+        press("resume");
+        press("start");
+        awaitState("Ready to switch");
+        switchMode("new", ConnectionMode.OBSERVE);
+        window.awaitText("migration-trouble", "new is not open in mode OPERATE");
+        switchMode("new", ConnectionMode.OPERATE);
         press("resume");
         press("start");
         awaitState("Ready to switch");
@@ -211,6 +231,12 @@ class MigrationWindowTest {
         assertThat(List.of(old.cli("DBSIZE"), fresh.cli("DBSIZE"))).containsOnly("2002");
         assertThat(fresh.cli("SET", "open", "1")).isEqualTo("OK");
         assertThat(folder.resolve("migrations")).isEmptyDirectory();
+    }
+
+    private void switchMode(String name, ConnectionMode mode) {
+        window.onFx(() -> window.window().deployments().stream()
+                .filter(open -> open.name().equals(name))
+                .forEach(open -> ((RemoteConnection) open).switchMode(mode, name)));
     }
 
     private void awaitState(String part) {

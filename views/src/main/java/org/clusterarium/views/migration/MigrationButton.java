@@ -6,6 +6,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.util.Subscription;
 import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
@@ -33,8 +34,10 @@ public final class MigrationButton extends Button {
 
     private void show(MigrationStatus status, Locale language) {
         boolean isWaiting = status.trouble().isPresent() && status.phase().compareTo(MigrationStatus.Phase.PAUSED) < 0;
+        boolean isRefusing = status.trouble().filter(trouble -> trouble.kind() == Notice.Kind.WRITES_REFUSED).isPresent();
+        String waiting = isRefusing ? "brief.refusing" : "brief.waiting";
         setText(Messages.of(MigrationButton.class, "MigrationPage", language)
-                .get(isWaiting ? "brief.waiting" : "brief." + status.phase()));
+                .get(isWaiting ? waiting : "brief." + status.phase()));
         Pill.setTone(
                 this,
                 switch (status.phase()) {

@@ -116,7 +116,7 @@ final class PageParts {
         return signed(
                 words.of(notice),
                 switch (notice.kind().level()) {
-                    case NOTE -> Tone.INFO;
+                    case NOTE -> notice.kind().isDoubt() || notice.kind() == Notice.Kind.WRITES_REFUSED ? Tone.WARN : Tone.INFO;
                     case WAIT, RISK -> Tone.WARN;
                     case REFUSAL -> Tone.DANGER;
                 });

@@ -73,7 +73,7 @@ public final class MigrationWords {
      */
     public List<String> switchPlan(MigrationPreview preview, String redirect) {
         List<String> steps = new ArrayList<>();
-        steps.add(preview.switchRisk().isPresent() ? "switch.stopped" : "switch.pause");
+        steps.add(preview.refusedPause().isPresent() ? "switch.stopped" : "switch.pause");
         steps.add(preview.from().refusedSwitch().isPresent() ? "switch.staysOpen" : "switch.close");
         steps.add(redirect.isBlank() ? "switch.noCommand" : "switch.command");
         steps.add("switch.back");
@@ -93,7 +93,8 @@ public final class MigrationWords {
                 Math.max(status.copiedKeys(), status.sourceKeys()),
                 status.comparison().keys(),
                 status.comparison().differences(),
-                quantities.duration(status.delayMillis()));
+                quantities.duration(status.delayMillis()),
+                status.switches() % 2);
     }
 
     /** After a switch. */

@@ -57,14 +57,16 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 new TreeMap<>(Map.of(0, 1_000L)),
                 16,
                 Set.of(),
-                Set.of(),
+                new Inventory.Users(Set.of(), Set.of(), false, false),
                 Set.of(),
                 false,
                 0,
                 Optional.empty(),
                 refusedSwitch,
                 0,
-                false);
+                false,
+                List.of(),
+                Optional.empty());
     }
 
     static MigrationPreview preview(String from, String to, Notice... notices) {

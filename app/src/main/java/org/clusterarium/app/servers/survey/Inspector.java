@@ -31,6 +31,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.NodeInfo;
@@ -276,6 +277,8 @@ public final class Inspector {
         if (!configuration.isEmpty()) {
             String users = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).getFirst().items().stream()
                     .flatMap(user -> user.name().stream())
+                    // a migration creates its users again after a failover
+                    .filter(user -> !MigrationUsers.contains(user))
                     .collect(Collectors.joining(" "));
             if (!users.isEmpty()) {
                 configuration.put(ConfigurationCheck.USERS, users);

@@ -1,0 +1,65 @@
+package org.clusterarium.model.migration;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+
+/** The commands that write on one server. Subcommands count one by one: in Valkey 9, one of those of CLUSTER writes. */
+public final class WriteCommands {
+    private static final int FLAGS = 2;
+    private static final int SUBCOMMANDS = 9;
+    private static final Set<String> READING_CATEGORIES = Set.of("@read", "@connection", "@pubsub", "@transaction");
+
+    private final Set<String> names = new HashSet<>();
+
+    /** @param table the answer to COMMAND */
+    public WriteCommands(NodeReply table) {
+        table.items().forEach(this::read);
+    }
+
+    private void read(NodeReply command) {
+        List<NodeReply> fields = command.items();
+        if (fields.size() > FLAGS && fields.get(FLAGS).items().contains(NodeReply.Text.of("write"))) {
+            names.add(fields.getFirst().name().orElse("").toUpperCase(Locale.ROOT));
+        }
+        if (fields.size() > SUBCOMMANDS) {
+            fields.get(SUBCOMMANDS).items().forEach(this::read);
+        }
+    }
+
+    /** @param name such as {@code SET} or {@code xgroup|create} */
+    public boolean contains(String name) {
+        return names.contains(name.toUpperCase(Locale.ROOT));
+    }
+
+    public boolean contains(NodeCommand command) {
+        return names.contains(command.name()) || command.size() > 1 && contains(command.name() + "|" + command.text(1));
+    }
+
+    /** A rule can name a command with all its subcommands, or with only one first argument. */
+    private boolean isNamedBy(String rule) {
+        String name = rule.toUpperCase(Locale.ROOT) + "|";
+        return names.stream().anyMatch(write -> (write + "|").startsWith(name) || name.startsWith(write + "|"));
+    }
+
+    /**
+     * Whether ACL rules can permit a write. A category that has writes counts even if later rules take them away one by one.
+     *
+     * @param rules as ACL GETUSER tells them, such as {@code -@all +set}
+     */
+    public boolean mayBePermittedBy(String rules) {
+        boolean mayWrite = false;
+        for (String rule : rules.split(" ", -1)) {
+            if (rule.equals("-@all") || rule.equals("-@write")) {
+                mayWrite = false;
+            } else if (rule.startsWith("+")) {
+                String name = rule.substring(1);
+                mayWrite |= name.startsWith("@") ? !READING_CATEGORIES.contains(name) : isNamedBy(name);
+            }
+        }
+        return mayWrite;
+    }
+}
