@@ -111,7 +111,8 @@ class MigrationChecksTest {
         }
         assertThat(young.content()).hasSize(700);
         try (Running running = new Running(migrations, old, young, Kind.SOURCE_EMPTY)) {
-            running.awaitEqual(old, young);
+            running.awaitFollowing();
+            assertThat(young.content()).isEqualTo(old.content());
         }
     }
 
