@@ -20,13 +20,18 @@ jobs:
     timeout-minutes: 120
     steps:
       - name: What a plain Debian lacks
-        run: apt-get update -qq && apt-get install -y -qq ca-certificates curl git maven procps xz-utils
+        run: apt-get update -qq && apt-get install -y -qq bzip2 ca-certificates curl git maven procps xz-utils
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: micromamba, with which .ci/servers gets Redis 8.8
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run ${{ github.event_name == 'schedule' && '-Pnightly' || '' }}
       - uses: actions/upload-artifact@v4
         if: failure()

@@ -198,6 +198,9 @@ final class KeysReportCommand extends ServerCommand {
                     .collect(Collectors.joining(System.lineSeparator())));
         }
         console.tell(() -> ReportDocument.of(keys, before), () -> {
+            if (!keys.sources().stream().allMatch(KeySource::isWhole)) {
+                console.println("This report is incomplete, because not all keys could be read.");
+            }
             ReportText text = new ReportText(console.out());
             text.print(keys.report());
             keys.report().heavySlot().ifPresent(this::tellOfMove);

@@ -94,7 +94,7 @@ public final class KeyReading {
             long size = source.size();
             next = new KeyScan(source, bytes -> progress.reached(name, bytes, size));
         } catch (RdbFormatException none) {
-            sources.add(new KeySource(name, 0, 0, String.valueOf(none.getMessage())));
+            sources.add(new KeySource(name, 0, 0, ShardFile.problem(none)));
             return;
         }
         synchronized (this) {

@@ -67,12 +67,13 @@ final class KeyScan {
                 if (file.next()) {
                     add(batch);
                 } else {
+                    file.requireAllKeys();
                     isOver = true;
                 }
             }
         } catch (RdbFormatException e) {
             isOver = true;
-            damage = String.valueOf(e.getMessage());
+            damage = ShardFile.problem(e);
         }
         progress.accept(file.offset());
         return !batch.isEmpty();

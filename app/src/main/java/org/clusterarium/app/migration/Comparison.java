@@ -285,10 +285,18 @@ final class Comparison implements AutoCloseable {
                 boolean isExpiring = Stream.of(one, other)
                         .anyMatch(
                                 value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
-                suspects.add(new Suspect(key, kind.filter(any -> !isExpiring && !run.streams.isScanning())));
+                boolean isProven = one != null && other != null && canCompare(one, other) && !isExpiring;
+                suspects.add(new Suspect(key, kind.filter(any -> isProven && !run.streams.isScanning())));
                 changes++;
             }
         }
+    }
+
+    /** Equal values that this program cannot read can have different bytes. They are copied again, but are no difference. */
+    private static boolean canCompare(KeyValue one, KeyValue other) {
+        return one.payload().isEmpty()
+                || other.payload().isEmpty()
+                || SameValue.canCompare(one.payload().get(), other.payload().get());
     }
 
     private void awaitTarget() {

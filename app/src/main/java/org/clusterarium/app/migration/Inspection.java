@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
@@ -61,10 +62,13 @@ final class Inspection {
                         + info.part(field, "keys_with_volatile_items").orElse(0);
             }
         }
+        ValueFormats formats = FormatInspection.of(
+                links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
         return new Inventory(
                 side.name(),
                 layout,
                 versions,
+                formats,
                 memory,
                 keys,
                 databases(),
@@ -76,7 +80,8 @@ final class Inspection {
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
-                refusedReplication(),
+                // in a snapshot, a value of an unknown form hides all keys after it. DUMP passes such values on unread
+                formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
                 refusedSwitch(),
                 links.parameter(first, "repl-backlog-size").orElse(0),
                 links.parameter(first, "min-replicas-to-write").orElse(0) > 0);

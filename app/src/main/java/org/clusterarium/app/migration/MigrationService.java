@@ -70,7 +70,12 @@ public final class MigrationService {
 
     /** Changes nothing. */
     public MigrationPreview preview() {
-        return MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        MigrationPreview preview = MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        return preview.stopsAtArrays()
+                ? FormatInspection.findArray(from, preview.from())
+                        .map(preview::withArray)
+                        .orElse(preview)
+                : preview;
     }
 
     /** The risks that count as accepted: these, and those of earlier starts. */

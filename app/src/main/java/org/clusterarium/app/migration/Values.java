@@ -74,9 +74,12 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
      * @param expireAtMillis Unix time; negative for none
      */
     List<NodeCommand> writing(Key key, byte[] dumped, long expireAtMillis) {
+        if (PortableValue.isArray(dumped) && !to.formats().hasArrays()) {
+            throw new MigrationException(Kind.ARRAYS, to.name(), key.id().name());
+        }
         PortableValue value;
         try {
-            value = PortableValue.of(dumped, to::reads);
+            value = PortableValue.of(dumped, to.formats()::reads);
         } catch (RdbFormatException unknown) {
             throw new MigrationException(Kind.VALUE_NOT_READ, key.id().name(), String.valueOf(unknown.getMessage()));
         }

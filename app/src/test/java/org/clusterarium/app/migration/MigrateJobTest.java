@@ -178,6 +178,27 @@ class MigrateJobTest {
     }
 
     @Test
+    void streamsOfRedis88GoAnywhereAndArraysOnlyToServersThatHaveThem() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_8_8);
+                Servers same = Servers.single(TestServer.REDIS_8_8, "--rdbcompression", "no");
+                Servers older = Servers.single(TestServer.VALKEY_9)) {
+            source.run("XADD orders 1-1 item tea; XGROUP CREATE orders g 0; XREADGROUP GROUP g c STREAMS orders >;"
+                    + "XNACK orders g FAIL IDS 1 1-1; SELECT 3; ARINSERT seats ann 12 1.5 " + "long".repeat(50));
+            refused(source, older, "--dry-run", "cannot store arrays", "seats");
+            done(source, same, "--yes --switch");
+            assertThat(commands.said()).doesNotContain("another value");
+            same.run("SELECT 3; MOVE seats 0");
+            assertThat(Servers.words(same.ask("ARGET", "seats", 2))).isEqualTo("1.5");
+
+            same.run("DEL seats");
+            done(same, older, "--yes --switch");
+            assertThat(commands.said()).doesNotContain("another value");
+            assertThat(Servers.words(older.ask("XAUTOCLAIM", "orders", "g", "bob", 0, 0)))
+                    .contains("1-1 (item tea)");
+        }
+    }
+
+    @Test
     void resumingDoesNotEmptyAnotherServerAtTheSameAddress() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7)) {

@@ -119,6 +119,16 @@ class KeyCommandTest {
                 .allMatch(key -> key.path("bytes").asLong() > 0
                         && !key.path("encoding").asText().isEmpty());
 
+        if (server == TestServer.REDIS_8_8) {
+            send("ARMSET", "array", "7", "ann", "18446744073709551614", "bob");
+            JsonNode array = look("array");
+            assertThat(array.path("size").asInt()).isEqualTo(2);
+            assertThat(first(array)).isEqualTo("7=ann");
+            assertThat(array.path("elements").path(1).path("name").asText()).isEqualTo("18446744073709551614");
+            run("cluster", "key", seed, "array", "--show");
+            assertThat(commands.out()).contains("array, 2 elements", "bob");
+        }
+
         run("cluster", "key", seed, "hash");
         assertThat(commands.out()).contains("hash, 1 field").doesNotContain("field\":", "{\"a\"");
         assertThat(commands.execute("cluster", "key", seed, "nothing")).isEqualTo(1);

@@ -29,7 +29,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class KeysCommandTest {
     private static final Map<String, String> TYPES = Map.of(
-            "string", "STRING", "list", "LIST", "set", "SET", "zset", "SORTED_SET", "hash", "HASH", "stream", "STREAM");
+            "string",
+            "STRING",
+            "list",
+            "LIST",
+            "set",
+            "SET",
+            "zset",
+            "SORTED_SET",
+            "hash",
+            "HASH",
+            "stream",
+            "STREAM",
+            "array",
+            "ARRAY");
 
     @TempDir
     private Path folder;
@@ -92,6 +105,12 @@ class KeysCommandTest {
     void sizesAreThoseOfMemoryUsage(TestServer server) throws IOException {
         try (RealCluster cluster = RealCluster.start(server, 1, 1)) {
             fill(cluster);
+            if (server == TestServer.REDIS_8_8) {
+                for (int count : new int[] {3, 40, 900, 5_000}) {
+                    many(cluster, "ARINSERT", "texts:" + count, count, i -> List.of("element number " + i));
+                    many(cluster, "ARMSET", "gaps:" + count, count, i -> List.of(Integer.toString(7 * i), i + ".5"));
+                }
+            }
             Map<String, Long> usage = new TreeMap<>();
             for (byte[] key : cluster.send(0, "KEYS", "*").texts()) {
                 String name = new String(key, StandardCharsets.UTF_8);

@@ -3,16 +3,19 @@ package org.clusterarium.app.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
@@ -176,6 +179,68 @@ class RestoreCommandTest {
             assertComesBack(source, target);
             assertThat(target.send(1, "FUNCTION", "LIST")).isEqualTo(source.send(0, "FUNCTION", "LIST"));
         }
+    }
+
+    @Test
+    void streamsAndArraysOfRedis88ComeBack() {
+        try (RealCluster source = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
+                RealCluster target = RealCluster.start(TestServer.REDIS_8_8, 1, 0)) {
+            must(source, "XADD", "orders", "1-1", "item", "tea");
+            must(source, "XGROUP", "CREATE", "orders", "group", "0");
+            must(source, "XREADGROUP", "GROUP", "group", "ann", "STREAMS", "orders", ">");
+            must(source, "XNACK", "orders", "group", "FATAL", "IDS", "1", "1-1");
+            must(source, "ARINSERT", "seats", "ann", "12", "1.5", LONG_TEXT);
+            must(source, "ARSET", "seats", "18446744073709551614", "last");
+
+            assertComesBack(source, target);
+
+            assertThat(send(target, "ARNEXT", "seats")).isEqualTo(new NodeReply.Whole(4));
+        }
+    }
+
+    @Test
+    void aFormOfValkeyIsRefusedByRedisBeforeAnyKeyIsSent() {
+        try (RealCluster source = RealCluster.start(TestServer.VALKEY_9, 1, 0);
+                RealCluster target = RealCluster.start(TestServer.REDIS_8_8, 1, 0)) {
+            must(source, "SET", "text", "a");
+            must(source, "HSETEX", "session", "EX", "1000", "FIELDS", "1", "user", "ann");
+            assertThat(backUp(source)).as(commands.said()).isZero();
+
+            assertRefused(target, "One of them is session");
+        }
+    }
+
+    @Test
+    void appendOnlyAndCompressedFilesAreRefusedWithTheWayOut() throws IOException {
+        try (RealCluster source = RealCluster.start(1, 0, "--appendonly", "yes", "--appendfsync", "always");
+                RealCluster target = RealCluster.start(1, 0)) {
+            must(source, "SET", "key", "only in a command");
+            must(source, "SAVE");
+            Path data = source.server(0).folder();
+            Path files = data.resolve("appendonlydir");
+            Path commandsOnly = files.resolve("appendonly.aof.1.incr.aof");
+            Path withPreamble = Files.copy(data.resolve("dump.rdb"), folder.resolve("preamble"));
+            Files.write(withPreamble, Files.readAllBytes(commandsOnly), StandardOpenOption.APPEND);
+            Path packed = folder.resolve("dump.rdb.gz");
+            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+                Files.copy(data.resolve("dump.rdb"), out);
+            }
+
+            for (Path path : List.of(files, files.resolve("appendonly.aof.1.base.rdb"), commandsOnly, withPreamble)) {
+                assertNotRead(path, target, "run SAVE there");
+            }
+            assertNotRead(data, target, "name the RDB file itself");
+            assertNotRead(packed, target, "gzip");
+            backup = data.resolve("dump.rdb");
+            assertThat(restore(target, "--yes")).as(commands.said()).isZero();
+        }
+    }
+
+    private void assertNotRead(Path path, RealCluster target, String wayOut) {
+        backup = path;
+        assertRefused(target, wayOut);
+        assertThat(commands.execute("keys", "report", path.toString())).isEqualTo(1);
+        assertThat(commands.err()).contains(wayOut);
     }
 
     @Test

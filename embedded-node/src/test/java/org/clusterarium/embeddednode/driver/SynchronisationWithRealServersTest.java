@@ -48,7 +48,7 @@ class SynchronisationWithRealServersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7", "REDIS_8_6"})
+    @EnumSource(names = {"REDIS_7", "REDIS_8_6", "REDIS_8_8"})
     void everyTypeGoesBothWays(TestServer program) throws Exception {
         EmbeddedNode node = startJava();
         try (RealServer real = startReal(program);
@@ -89,6 +89,34 @@ class SynchronisationWithRealServersTest {
             real.call("XACKDEL", more.get(0), "group", "DELREF", "IDS", "1", "1-1");
             awaitEqual(java, real, more);
             assertThat(fullSynchronisations(real)).isEqualTo(2);
+        } finally {
+            node.kill();
+        }
+    }
+
+    @Test
+    void aReplicaKeepsReleasedEntriesAndDoesNotFollowAMasterWithAnArray() throws Exception {
+        EmbeddedNode node = startJava();
+        try (RealServer real = startReal(TestServer.REDIS_8_8);
+                BytesClient java = new BytesClient(JAVA_PORT)) {
+            real.call("XADD", "orders", "1-1", "item", "tea");
+            real.call("XGROUP", "CREATE", "orders", "group", "0");
+            real.call("XREADGROUP", "GROUP", "group", "ann", "STREAMS", "orders", ">");
+            real.call("XNACK", "orders", "group", "FAIL", "IDS", "1", "1-1");
+            java.call("REPLICAOF", "127.0.0.1", Integer.toString(REAL_PORT));
+            awaitLink(java);
+            assertThat((List<?>) java.call("XPENDING", "orders", "group", "-", "+", "9"))
+                    .hasSize(1);
+
+            real.call("ARSET", "seats", "0", "ann");
+
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            while (fullSynchronisations(real) < 3) {
+                assertThat(System.nanoTime()).as("the node tries again").isLessThan(deadline);
+            }
+            assertThat(new String((byte[]) java.call("INFO", "replication"), StandardCharsets.US_ASCII))
+                    .contains("master_link_status:down");
+            assertThat(java.call("XLEN", "orders")).isEqualTo(1L);
         } finally {
             node.kill();
         }

@@ -37,6 +37,7 @@ public final class CommandPolicy {
             Map.entry("ZCARD", ANY),
             Map.entry("HLEN", ANY),
             Map.entry("XLEN", ANY),
+            Map.entry("ARCOUNT", ANY),
             Map.entry("HSTRLEN", ANY),
             // DRYRUN only tells whether a user might do something (acl.c, aclCommand)
             Map.entry("ACL", Set.of("CAT", "DRYRUN", "GENPASS", "GETUSER", "LIST", "LOG", "USERS", "WHOAMI")),
@@ -145,6 +146,7 @@ public final class CommandPolicy {
 
     /** What reads a little of a key, or prepares for it. */
     private static final Set<String> VALUES = Set.of(
+            "ARSCAN",
             "ASKING",
             "GETRANGE",
             "HGET",
@@ -183,7 +185,8 @@ public final class CommandPolicy {
             "ZREM");
 
     /** Questions whose answer grows with what clients do. */
-    private static final Set<String> GROWING = Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
+    private static final Set<String> GROWING =
+            Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
 
     private CommandPolicy() {}
 

@@ -20,6 +20,7 @@ public final class KeyQuestions {
 
     private static final int SAMPLES = 100;
     private static final int MOST_ELEMENTS = 20;
+    private static final String MAX_ARRAY_INDEX = "18446744073709551614";
     /** That a server copies or serialises in less than 10 ms. */
     public static final long MOST_BYTES = 1 << 20;
 
@@ -57,6 +58,7 @@ public final class KeyQuestions {
             case SORTED_SET -> "ZCARD";
             case HASH -> "HLEN";
             case STREAM -> "XLEN";
+            case ARRAY -> "ARCOUNT";
             case MODULE -> "";
         };
         return name.isEmpty() ? Optional.empty() : Optional.of(command(name, key));
@@ -104,6 +106,7 @@ public final class KeyQuestions {
             case SORTED_SET -> Optional.of(command("ZRANGE", key, 0, count - 1, "WITHSCORES"));
             case HASH -> Optional.of(command("HSCAN", key, 0, "COUNT", count));
             case STREAM -> Optional.of(command("XRANGE", key, "-", "+", "COUNT", count));
+            case ARRAY -> Optional.of(command("ARSCAN", key, 0, MAX_ARRAY_INDEX, "LIMIT", count));
             default -> Optional.empty();
         };
     }
@@ -152,10 +155,19 @@ public final class KeyQuestions {
                     switch (type) {
                         case LIST -> new Stored(Integer.toString(i).getBytes(StandardCharsets.UTF_8), item);
                         case STREAM -> entry(all.get(i).items());
+                        case ARRAY -> indexed(all.get(i).items());
                         default -> new Stored(item, bytes(all.get(i + step - 1)));
                     });
         }
         return elements;
+    }
+
+    /** An index is a number, or a text if it exceeds a signed 64-bit number. */
+    private static Stored indexed(List<NodeReply> pair) {
+        byte[] index = pair.getFirst() instanceof NodeReply.Whole number
+                ? Long.toString(number.value()).getBytes(StandardCharsets.UTF_8)
+                : bytes(pair.getFirst());
+        return new Stored(index, bytes(pair.getLast()));
     }
 
     /** Fields and values in turn, as XADD takes them. */

@@ -8,7 +8,9 @@ public enum KeyType {
     SORTED_SET,
     HASH,
     STREAM,
-    /** Of a module. */
+    /** Since Redis 8.8. */
+    ARRAY,
+    /** Of a module, or newer than this program. */
     MODULE;
 
     private static final KeyType[] ALL = values();
@@ -22,6 +24,7 @@ public enum KeyType {
             case "zset" -> SORTED_SET;
             case "hash" -> HASH;
             case "stream" -> STREAM;
+            case "array" -> ARRAY;
             default -> MODULE;
         };
     }

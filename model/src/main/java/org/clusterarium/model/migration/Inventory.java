@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.parse.ReportedVersion;
-import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 
 /**
  * What one side of a migration has and can do.
@@ -18,7 +17,7 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
  * @param libraries names of its function libraries
  * @param hasFieldExpiry whether it knows HPEXPIREAT
  * @param expiringHashes hashes with fields that expire
- * @param refusedReplication why it does not accept this program as a replica; empty if it does
+ * @param refusedReplication why this program cannot be its replica; empty if it can
  * @param refusedSwitch the first command of a switch that this user may not send
  * @param isCountingReplicas whether {@code min-replicas-to-write} is set
  */
@@ -26,6 +25,7 @@ public record Inventory(
         String name,
         Layout layout,
         List<ReportedVersion> versions,
+        ValueFormats formats,
         List<Memory> memory,
         SortedMap<Integer, Long> keys,
         int databases,
@@ -60,13 +60,5 @@ public record Inventory(
     /** Such as {@code Valkey 9.1.2}; several are separated by commas. */
     public String products() {
         return versions.stream().map(ReportedVersion::toString).distinct().collect(Collectors.joining(", "));
-    }
-
-    /** Whether all masters take values in this version of the RDB format. Servers that are newer than this program get the formats that all products share. */
-    public boolean reads(int format) {
-        return versions.stream()
-                .allMatch(version -> RdbVersions.of(version)
-                        .map(known -> known.reads(format))
-                        .orElse(format <= RdbVersions.SHARED));
     }
 }

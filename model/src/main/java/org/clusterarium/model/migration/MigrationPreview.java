@@ -41,6 +41,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
         memory(from, to, notices);
         content(from, to, notices);
+        formats(from, to, notices);
         replication(from, notices);
         notices.sort(
                 Comparator.comparing((Notice notice) -> notice.kind().level()).reversed());
@@ -93,6 +94,32 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
+    private static void formats(Inventory from, Inventory to, List<Notice> notices) {
+        if (to.formats().mayRefuseValuesOf(from.formats())) {
+            notices.add(Notice.of(Kind.FORMAT_TOO_NEW, from.name(), to.name()));
+        } else if (from.formats().hasArrays() && !to.formats().hasArrays()) {
+            notices.add(Notice.of(Kind.ARRAYS_MISSING, to.name()));
+        }
+        if (from.formats().mayRefuseValuesOf(to.formats())) {
+            notices.add(Notice.of(Kind.WAY_BACK_FORMAT, to.name(), from.name()));
+        } else if (to.formats().hasArrays() && !from.formats().hasArrays()) {
+            notices.add(Notice.of(Kind.WAY_BACK_ARRAYS, from.name()));
+        }
+    }
+
+    /** Whether an array in the source would stop the migration. */
+    public boolean stopsAtArrays() {
+        return notices.stream().anyMatch(notice -> notice.kind() == Kind.ARRAYS_MISSING);
+    }
+
+    /** The preview after this array was found in the source. */
+    public MigrationPreview withArray(String key) {
+        List<Notice> all = new ArrayList<>(notices);
+        all.removeIf(notice -> notice.kind() == Kind.ARRAYS_MISSING);
+        all.addFirst(Notice.of(Kind.ARRAYS, to.name(), key));
+        return new MigrationPreview(from, to, isResumed, all);
+    }
+
     private static String missing(Set<?> all, Set<?> present) {
         return all.stream()
                 .filter(one -> !present.contains(one))
@@ -102,7 +129,10 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     }
 
     private static void replication(Inventory from, List<Notice> notices) {
-        if (from.refusedReplication().isPresent()) {
+        if (from.formats().isNewer()) {
+            notices.add(Notice.of(Kind.NEWER_SOURCE, from.name()));
+            return;
+        } else if (from.refusedReplication().isPresent()) {
             notices.add(Notice.of(
                     Kind.NO_REPLICATION, from.name(), from.refusedReplication().get()));
             return;

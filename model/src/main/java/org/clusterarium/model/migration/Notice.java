@@ -27,6 +27,7 @@ public record Notice(Kind kind, List<Object> facts) {
     /** The facts of each are in its sentence, in {@code Migration.properties}. */
     public enum Kind {
         NO_REPLICATION(Level.NOTE),
+        NEWER_SOURCE(Level.NOTE),
         USERS_MISSING(Level.NOTE),
         SHORT_BACKLOG(Level.NOTE),
         COUNTS_AS_REPLICA(Level.NOTE),
@@ -36,6 +37,9 @@ public record Notice(Kind kind, List<Object> facts) {
         WAY_BACK_FIELD_EXPIRY(Level.NOTE),
         WAY_BACK_DATABASES(Level.NOTE),
         WAY_BACK_MODULES(Level.NOTE),
+        ARRAYS_MISSING(Level.NOTE),
+        WAY_BACK_ARRAYS(Level.NOTE),
+        WAY_BACK_FORMAT(Level.NOTE),
         FULL_COPY(Level.NOTE),
         TARGET_LOST_WRITES(Level.NOTE),
         SPOOL_DAMAGED(Level.NOTE),
@@ -64,6 +68,8 @@ public record Notice(Kind kind, List<Object> facts) {
         OUT_OF_MEMORY(Level.REFUSAL),
         VALUE_TOO_LARGE(Level.REFUSAL),
         VALUE_NOT_READ(Level.REFUSAL),
+        ARRAYS(Level.REFUSAL),
+        FORMAT_TOO_NEW(Level.REFUSAL),
         REFUSED(Level.REFUSAL),
         IN_USE(Level.REFUSAL),
         ALREADY_BEGUN(Level.REFUSAL),

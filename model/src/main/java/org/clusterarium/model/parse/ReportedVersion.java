@@ -1,8 +1,8 @@
 package org.clusterarium.model.parse;
 
-import java.util.function.BiPredicate;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,6 +84,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         public static final int SHARED = 11;
 
         private static final int FIRST_OF_VALKEY = 80;
+        private static final int OF_REDIS_5 = 9;
         private static final int DUMP_FOOTER_BYTES = 10;
 
         /** Of a server; empty for versions that are not in this table. Prefer {@link #ofDump} where the server can be asked. */
@@ -93,6 +94,25 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
                 case VALKEY -> ofValkey(server);
                 case CLUSTERARIUM -> Optional.of(new RdbVersions(10, 10, 13));
             };
+        }
+
+        /**
+         * What is proven of a server by its version alone. A later release than those in the table still reads what the last one of its product reads. Any other
+         * server is only known to read what every server since Redis 5 reads.
+         *
+         * @param version such as {@code redis 7.0.15}; can be empty
+         */
+        public static RdbVersions atLeast(String version) {
+            return named(version)
+                    .flatMap(server ->
+                            of(server).or(() -> of(lastKnown(server.product())).filter(any -> server.isAtLeast(8, 0))))
+                    .orElse(new RdbVersions(OF_REDIS_5, OF_REDIS_5, OF_REDIS_5));
+        }
+
+        private static ReportedVersion lastKnown(Product product) {
+            return product == Product.VALKEY
+                    ? new ReportedVersion(product, 9, 1, 0)
+                    : new ReportedVersion(product, 8, 8, 0);
         }
 
         /**

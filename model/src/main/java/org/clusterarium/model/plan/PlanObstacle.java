@@ -18,10 +18,21 @@ public enum PlanObstacle {
     BACKUP_INCOMPLETE(
             "The backup has no data of slots {0}, because the file {1} is missing. Copy it into the folder, or use another backup"),
     BACKUP_DAMAGED("The file {0} of the backup is damaged: {1}. Copy it again, or use another backup"),
+    RDB_TOO_NEW(
+            "{0} has a format that is newer than this program: {1}. The server that wrote the file can load it. Start such a server with the file, or update this program"),
+    RDB_APPEND_ONLY(
+            "{0} is append-only data (AOF), and this program does not replay its commands. Start a server with a copy of all these files and appendonly yes. Then run SAVE there, and use its dump.rdb"),
+    RDB_BESIDE_APPEND_ONLY(
+            "{0} also has append-only data (AOF), which can be newer than its RDB file. Run SAVE on a server that has loaded these data. Then name the RDB file itself, not its folder"),
+    RDB_COMPRESSED("{0} is compressed with gzip. Unpack it first"),
+    BACKUP_HAS_MODULES(
+            "the backup has keys of modules, which this program cannot restore: {0}. A server with these modules can load the files"),
+    RESTORE_DATABASES(
+            "The backup has keys in database {1}, but there is no database {1} on {0}. Use a Valkey 9 cluster with enough cluster-databases. Or load the file into a single server, and copy each database with cluster import --from-db"),
     RESTORE_NOT_EMPTY(
             "Master {0} has {1} keys, but a backup needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
     RESTORE_TOO_NEW(
-            "Master {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. Restore the backup into servers of the version that it came from, or newer ones"),
+            "Master {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
     RESTORE_NO_ROOM("Master {0} has room for {1} MB but would get about {2} MB of keys. Raise maxmemory there first"),
     RESTORE_MODULES(
             "The backup has keys of modules, which cannot be restored: {0}. You can leave them out and restore all other keys"),
@@ -248,7 +259,8 @@ public enum PlanObstacle {
     HIDES_ITS_VIEW("node {0} does not tell how it sees the cluster: {1}"),
     BUS_IS_DEAF("node {0} does not hear what node {1} says of itself: does the cluster bus between them work?"),
     REFUSES("node {0} refuses {1}: {2}"),
-    CHECKED_KEYS("the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
+    CHECKED_KEYS(
+            "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
     CHECKED_REPLICAS("the new masters and their replicas have refused no key"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
@@ -265,14 +277,18 @@ public enum PlanObstacle {
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Clients may have deleted some, or they have expired"),
-    CHECK_NAMES_MISSING("{0} of {1} keys that were looked up by name are missing, such as {2}. Clients may have deleted them"),
+    CHECK_NAMES_MISSING(
+            "{0} of {1} keys that were looked up by name are missing, such as {2}. Clients may have deleted them"),
     CHECK_OTHER_VALUE("{0} does not report the value that was set for {1}"),
-    KEYS_LOST("keys of type {0} were lost on their way: all {1} that were looked up by name are missing, such as {2}. Do not move more keys before you know why"),
-    COMMANDS_REFUSED("node {0} has refused {1} commands that brought keys (unexpected_error_replies). It lacks these keys. Read the CRITICAL lines in its log"),
+    KEYS_LOST(
+            "keys of type {0} were lost on their way: all {1} that were looked up by name are missing, such as {2}. Do not move more keys before you know why"),
+    COMMANDS_REFUSED(
+            "node {0} has refused {1} commands that brought keys (unexpected_error_replies). It lacks these keys. Read the CRITICAL lines in its log"),
     NOT_CHANGED("{0} has answered OK, but does not show the change"),
     PROBE_REFUSED("node {0} does not take a test key in the format of node {1}, so no key was moved: {2}"),
     PROBE_DROPPED("it has answered OK, but does not have the key"),
-    REPLICA_TOO_OLD("Keys of {0} ({1}) would not reach the replica {2} ({3}), because it cannot read their format. Upgrade this replica first"),
+    REPLICA_TOO_OLD(
+            "Keys of {0} ({1}) would not reach the replica {2} ({3}), because it cannot read their format. Upgrade this replica first"),
     SEES_OTHERWISE("it changed its view of the slots again"),
     NOT_ACCEPTED(
             "node {0} is not known to {1} yet: either it was removed less than a minute ago, or its cluster bus does not answer"),

@@ -2,17 +2,15 @@ package org.clusterarium.model.plan;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Brings the keys of a backup into an empty cluster of any size. */
@@ -29,16 +27,12 @@ public final class RestorePlanner {
     public static Plan plan(ClusterPicture picture, BackupContent content, int databases, boolean withoutModules) {
         picture.requireAllSlots();
         if (!content.modules().isEmpty() && !withoutModules) {
-            List<String> names = content.modules().entrySet().stream()
-                    .map(type -> type.getKey() + " (" + type.getValue() + ")")
-                    .toList();
-            throw new RefusedException(PlanObstacle.RESTORE_MODULES, names);
+            throw new RefusedException(PlanObstacle.RESTORE_MODULES, content.moduleNames());
         }
         for (ClusterNode master : picture.usableMasters()) {
             requireFit(master, picture.factsOf(master.id()), content);
             if (content.databases() > databases) {
-                throw new RefusedException(
-                        PlanObstacle.NO_SUCH_DATABASE, master.id(), databases - 1, content.databases() - 1);
+                throw new RefusedException(PlanObstacle.RESTORE_DATABASES, master.id(), content.databases() - 1);
             }
         }
         return PlanBuilder.of(PlanKind.RESTORE, picture)
@@ -50,14 +44,7 @@ public final class RestorePlanner {
         if (facts.keys() > 0) {
             throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
         }
-        Optional<RdbVersions> known = ReportedVersion.named(facts.version()).flatMap(RdbVersions::of);
-        for (Map.Entry<Integer, Long> form : content.versions().entrySet()) {
-            int version = form.getKey();
-            if (known.isPresent() && !known.get().takesKeysOf(new RdbVersions(version, version, version))) {
-                throw new RefusedException(
-                        PlanObstacle.RESTORE_TOO_NEW, master.id(), facts.version(), form.getValue(), version);
-            }
-        }
+        content.requireReadable(master.id(), facts.version(), RdbVersions.atLeast(facts.version()));
         long wanted = content.memoryOf(master.slots());
         long room = facts.maxMemoryBytes() - facts.usedMemoryBytes();
         if (facts.maxMemoryBytes() > 0 && wanted > room) {
@@ -70,11 +57,18 @@ public final class RestorePlanner {
     }
 
     /**
+     * The keys of a backup that need one version of the RDB format.
+     *
+     * @param example the name of one of them
+     */
+    public record Keys(long count, String example) {}
+
+    /**
      * What the files of a backup hold.
      *
      * @param folder with the files
      * @param keys that have not expired, without those of modules
-     * @param versions how many keys there are for each version of the RDB format that a server must know to read them
+     * @param versions the keys for each version of the RDB format that a server must know to read them
      * @param modules how many keys there are of each data type of a module
      * @param databases one more than the highest number of a database that has keys
      * @param memoryBytes that the keys took where they come from; an estimate
@@ -83,7 +77,7 @@ public final class RestorePlanner {
     public record BackupContent(
             String folder,
             long keys,
-            SortedMap<Integer, Long> versions,
+            SortedMap<Integer, Keys> versions,
             SortedMap<String, Long> modules,
             int databases,
             long memoryBytes,
@@ -95,6 +89,26 @@ public final class RestorePlanner {
             if (bytes.size() != HashSlot.COUNT) {
                 throw new IllegalArgumentException("One number for each slot, not " + bytes.size());
             }
+        }
+
+        /** Each data type of a module with the number of its keys. */
+        public List<String> moduleNames() {
+            return modules.entrySet().stream()
+                    .map(type -> type.getKey() + " (" + type.getValue() + ")")
+                    .toList();
+        }
+
+        /**
+         * @param product of the master, for the message
+         * @throws RefusedException if a master with these formats cannot read all keys
+         */
+        public void requireReadable(NodeId master, String product, RdbVersions formats) {
+            versions.forEach((version, some) -> {
+                if (!formats.reads(version)) {
+                    throw new RefusedException(
+                            PlanObstacle.RESTORE_TOO_NEW, master, product, some.count(), version, some.example());
+                }
+            });
         }
 
         /** Memory that the keys of some slots take, if their share is that in the files. */

@@ -2,12 +2,15 @@ package org.clusterarium.model.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who follows whom, and who takes whose keys, as it was seen on these servers. */
 class RdbVersionsTest {
@@ -38,8 +41,36 @@ class RdbVersionsTest {
         assertThat(of("R8", RdbVersions::canFollow)).containsExactly("R8");
         assertThat(of("V8", RdbVersions::canFollow)).containsExactly("R8", "V8", "V9");
         assertThat(of("V9", RdbVersions::canFollow)).containsExactly("R8", "V8", "V9");
-        assertThat(of("V9", RdbVersions::followsForATime)).containsExactly("R8", "V8");
-        assertThat(of("V8", RdbVersions::followsForATime)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis 8.0.6, valkey 9.1.2, false",
+        "valkey 8.1.1, valkey 9.1.2, false",
+        "redis 8.0.6, valkey 8.1.1, true",
+        "redis 8.6.3, redis 8.8.0, false",
+        "redis 8.8.0, redis 12.0.0, false",
+        "redis 12.0.0, redis 12.2.0, false",
+        "redis 12.0.0, redis 12.0.5, true",
+        "redis 12.0.0, redis 8.8.0, true",
+        "redis 12.0.0, valkey 9.1.2, false",
+        "redis 12.0.0, valkey 8.1.1, true",
+        "valkey 12.0.0, redis 8.0.6, false",
+        "valkey 12.0.0, redis 12.0.0, false",
+        "redis 4.0.7, redis 6.2.6, false"
+    })
+    void aReplicaCopiesAllDataOnlyIfThatIsProven(String replica, String master, boolean isProven) {
+        assertThat(RdbVersions.canCopy(replica, master)).isEqualTo(isProven);
+    }
+
+    @Test
+    void theEndOfADumpNamesTheFormat() {
+        // FUNCTION DUMP of Redis 8.8.0 and Valkey 9.1.2
+        assertThat(RdbVersions.ofDump(HexFormat.of().parseHex("0e002fc0843f5c4cb6ab")))
+                .contains(of("redis_version:8.8.0\r\n"));
+        assertThat(RdbVersions.ofDump(HexFormat.of().parseHex("500092b195d1912dc52e")))
+                .contains(SERVERS.get("V9"));
+        assertThat(RdbVersions.ofDump(new byte[] {'O', 'K'})).isEmpty();
     }
 
     @Test

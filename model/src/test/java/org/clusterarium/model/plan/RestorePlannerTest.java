@@ -6,6 +6,7 @@ import static org.clusterarium.model.plan.Clusters.id;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.InfoReply;
@@ -20,14 +21,10 @@ class RestorePlannerTest {
     private static final long MEMORY = 30 << 20;
 
     private static BackupContent content(Map<Integer, Long> versions, Map<String, Long> modules, int databases) {
+        SortedMap<Integer, RestorePlanner.Keys> keys = new TreeMap<>();
+        versions.forEach((version, count) -> keys.put(version, new RestorePlanner.Keys(count, "key:" + version)));
         return new BackupContent(
-                "/backup",
-                5,
-                new TreeMap<>(versions),
-                new TreeMap<>(modules),
-                databases,
-                MEMORY,
-                Collections.nCopies(HashSlot.COUNT, 1L));
+                "/backup", 5, keys, new TreeMap<>(modules), databases, MEMORY, Collections.nCopies(HashSlot.COUNT, 1L));
     }
 
     private static ClusterPicture cluster(String info) {
@@ -51,6 +48,20 @@ class RestorePlannerTest {
         assertThat(RestorePlanner.plan(cluster, content(Map.of(9, 3L, 10, 2L), Map.of(), 1), 1, false)
                         .steps())
                 .containsExactly(new PlanStep.RestoreData("/backup", 5, false));
+    }
+
+    @Test
+    void anUnknownVersionReadsOnlyWhatIsProven() {
+        BackupContent ofRedis = content(Map.of(14, 5L), Map.of(), 1);
+        BackupContent ofValkey = content(Map.of(80, 5L), Map.of(), 1);
+        ClusterPicture redis = cluster("redis_version:12.0.0\n");
+        ClusterPicture valkey = cluster("redis_version:7.2.4\nvalkey_version:12.0.0\n");
+
+        assertThat(RestorePlanner.plan(redis, ofRedis, 1, false).isEmpty()).isFalse();
+        assertThat(RestorePlanner.plan(valkey, ofValkey, 1, false).isEmpty()).isFalse();
+        assertRefused(redis, ofValkey, "One of them is key:80");
+        assertRefused(valkey, ofRedis, "One of them is key:14");
+        assertRefused(cluster("role:master\n"), ofRedis, "RDB version 14");
     }
 
     @Test

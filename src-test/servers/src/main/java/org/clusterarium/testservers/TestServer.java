@@ -15,6 +15,7 @@ public enum TestServer {
     REDIS_7(""),
     REDIS_8("redis8"),
     REDIS_8_6("redis86"),
+    REDIS_8_8("redis88"),
     VALKEY_8("valkey8"),
     VALKEY_9("valkey9");
 

@@ -13,6 +13,7 @@ class TestServerTest {
         "REDIS_7, Redis server v=7.0",
         "REDIS_8, Redis server v=8.0",
         "REDIS_8_6, Redis server v=8.6",
+        "REDIS_8_8, Redis server v=8.8",
         "VALKEY_8, Valkey server v=8.1",
         "VALKEY_9, Valkey server v=9."
     })

@@ -45,7 +45,7 @@ final class ElementRow extends VBox {
         HBox.setHgrow(value, Priority.ALWAYS);
         line.getChildren().add(value);
         change.ifPresent(put -> {
-            boolean isFixed = type == KeyType.SET || type == KeyType.STREAM;
+            boolean isFixed = type == KeyType.SET || type == KeyType.STREAM || type == KeyType.ARRAY;
             if (!isFixed && element.value().isEditable()) {
                 line.getChildren().add(button("edit", "mdi2p-pencil-outline", this::edit));
             }

@@ -21,6 +21,7 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** All ports of a migration. It notes what it is asked, and the test gives the answers. */
@@ -53,6 +54,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 name,
                 new Layout(false, List.of(), List.of()),
                 List.of(),
+                new ValueFormats(List.of(), false, false),
                 List.of(),
                 new TreeMap<>(Map.of(0, 1_000L)),
                 16,

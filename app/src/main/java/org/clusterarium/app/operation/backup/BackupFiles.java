@@ -28,6 +28,7 @@ import org.clusterarium.app.servers.DataSource;
 import org.clusterarium.app.storage.Json;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.embeddednode.driver.BusyFiles;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.AddressId;
@@ -57,18 +58,27 @@ public final class BackupFiles {
         this.folder = folder;
     }
 
-    /** Blocks until the data are on the disk; returns their size in bytes. */
-    public long save(DataSource data, NodeAddress from, NodeAddress master, NodeId masterId) throws IOException {
+    /**
+     * Blocks until the data are on the disk and have been read back.
+     *
+     * @return whether a restore can read them
+     * @throws RefusedException if they are damaged; an earlier backup in the folder then stays
+     */
+    public Verification save(DataSource data, NodeAddress from, NodeAddress master, NodeId masterId)
+            throws IOException {
         Path file = folder.resolve(String.format(
                 Locale.ROOT,
                 "redis-node-%s-%d-%s.rdb",
                 master.host().replace(':', '_'),
                 master.port(),
                 masterId.value()));
-        return write(file, sink -> {
-            long size = data.download(from, sink);
+        return write(file, part -> {
+            try (OutputStream sink = Files.newOutputStream(part)) {
+                data.download(from, sink);
+            }
+            Verification result = BackupScan.readBack(part, file.getFileName().toString());
             retire();
-            return size;
+            return result;
         });
     }
 
@@ -87,10 +97,7 @@ public final class BackupFiles {
             BusyFiles.delete(stale);
         }
         byte[] text = Json.indented(topology.nodes().stream().map(Described::of).toList());
-        write(folder.resolve(NODES), sink -> {
-            sink.write(text);
-            return text.length;
-        });
+        write(folder.resolve(NODES), part -> Files.write(part, text));
         BusyFiles.delete(folder.resolve(FORMER_NODES));
     }
 
@@ -133,7 +140,7 @@ public final class BackupFiles {
     /**
      * What there is to restore. A failover while the backup was made leaves a file with the id of the former master.
      *
-     * @throws RefusedException if the data of a shard are missing
+     * @throws RefusedException if the data of a shard are missing, or the folder has append-only files
      */
     public List<Shard> shards() throws IOException {
         Path nodes = folder.resolve(NODES);
@@ -142,6 +149,7 @@ public final class BackupFiles {
         }
         List<Path> all = files("*.rdb");
         if (!Files.exists(nodes)) {
+            requireNoAppendOnly(all);
             if (all.size() == 1 && !isOfCluster(all.getFirst())) {
                 return List.of(new Shard(all.getFirst(), SlotSet.ALL));
             }
@@ -165,6 +173,21 @@ public final class BackupFiles {
             throw new RefusedException(PlanObstacle.BACKUP_ABSENT, folder);
         }
         return shards;
+    }
+
+    /** Refuses an {@code appendonlydir}, and the folder of a server that has one. Their RDB files lack the latest writes. */
+    private void requireNoAppendOnly(List<Path> snapshots) throws IOException {
+        boolean isAppendOnly = !files("*.{aof,aof.manifest,base.rdb}").isEmpty();
+        for (Path inner : files("*")) {
+            isAppendOnly |= Files.isReadable(inner)
+                    && !new BackupFiles(inner).files("*.manifest").isEmpty();
+        }
+        if (isAppendOnly) {
+            boolean hasDump =
+                    snapshots.stream().anyMatch(file -> !file.toString().endsWith(".base.rdb"));
+            throw new RefusedException(
+                    hasDump ? PlanObstacle.RDB_BESIDE_APPEND_ONLY : PlanObstacle.RDB_APPEND_ONLY, folder);
+        }
     }
 
     /** Whether the data are those of one shard. A backup of a server outside a cluster needs no description, and its id is made of its address. */
@@ -217,25 +240,22 @@ public final class BackupFiles {
         return found;
     }
 
-    private interface Content {
-        long to(OutputStream sink) throws IOException;
+    private interface Content<T> {
+        T to(Path part) throws IOException;
     }
 
-    private long write(Path file, Content content) throws IOException {
+    private <T> T write(Path file, Content<T> content) throws IOException {
         OwnerOnly.folder(folder);
         Path part = file.resolveSibling(file.getFileName() + ".part");
         BusyFiles.delete(part);
         OwnerOnly.create(part);
         try {
-            long size;
-            try (OutputStream sink = Files.newOutputStream(part)) {
-                size = content.to(sink);
-            }
+            T result = content.to(part);
             try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
             BusyFiles.move(part, file);
-            return size;
+            return result;
         } finally {
             BusyFiles.delete(part);
         }

@@ -13,16 +13,19 @@ import org.clusterarium.app.keys.ShardFile;
 import org.clusterarium.app.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.Keys;
+import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all files of a backup once, so that damage is found before anything is changed. */
 public final class BackupScan {
-    private final SortedMap<Integer, Long> versions = new TreeMap<>();
+    private final SortedMap<Integer, Keys> versions = new TreeMap<>();
     private final SortedMap<String, Long> modules = new TreeMap<>();
     private final Long[] bytes = new Long[HashSlot.COUNT];
     private long keys;
@@ -44,7 +47,7 @@ public final class BackupScan {
     /**
      * Blocks.
      *
-     * @throws RefusedException if a file is missing or damaged
+     * @throws RefusedException if a file is missing, damaged, or not readable for this program
      */
     public static Found of(Path folder) throws IOException {
         BackupScan all = new BackupScan();
@@ -58,11 +61,34 @@ public final class BackupScan {
                 all.add(WorkerPool.result(scan));
             }
         }
+        return new Found(all.content(folder), all.expired);
+    }
+
+    /**
+     * Reads a file that a backup has just written, as a restore would. Blocks.
+     *
+     * @return unverified if the file is sound, but a restore would not bring back all its keys
+     * @throws RefusedException if the file is damaged
+     */
+    static Verification readBack(Path file, String name) throws IOException {
+        try {
+            BackupScan scan = new BackupScan();
+            scan.add(Shard.read(file, SlotSet.ALL, System.currentTimeMillis()));
+            List<String> modules = scan.content(file).moduleNames();
+            return modules.isEmpty()
+                    ? Verification.passed(PlanObstacle.CHECKED_BACKUP)
+                    : Verification.unverified(PlanObstacle.BACKUP_HAS_MODULES, modules);
+        } catch (RdbFormatException unread) {
+            if (unread.kind() != RdbFormatException.Kind.NEWER) {
+                throw new RefusedException(ShardFile.reason(name, unread));
+            }
+            return new Verification(Verification.Outcome.UNVERIFIED, ShardFile.reason(name, unread));
+        }
+    }
+
+    private BackupContent content(Path folder) {
         String place = folder.toAbsolutePath().normalize().toString();
-        return new Found(
-                new BackupContent(
-                        place, all.keys, all.versions, all.modules, all.databases, all.memoryBytes, List.of(all.bytes)),
-                all.expired);
+        return new BackupContent(place, keys, versions, modules, databases, memoryBytes, List.of(bytes));
     }
 
     /** Keys of a file that have not expired by now. */
@@ -73,7 +99,10 @@ public final class BackupScan {
     private void add(Shard shard) {
         for (int version = 0; version < shard.versions.length; version++) {
             if (shard.versions[version] > 0) {
-                versions.merge(version, shard.versions[version], Long::sum);
+                versions.merge(
+                        version,
+                        new Keys(shard.versions[version], shard.examples[version]),
+                        (one, more) -> new Keys(one.count() + more.count(), one.example()));
             }
         }
         shard.modules.forEach((name, count) -> modules.merge(name, count, Long::sum));
@@ -93,6 +122,7 @@ public final class BackupScan {
         private static final int BESIDE = 60;
 
         private final long[] versions = new long[MOST_VERSIONS];
+        private final String[] examples = new String[MOST_VERSIONS];
         private final Map<String, Long> modules = new TreeMap<>();
         private final long[] bytes = new long[HashSlot.COUNT];
         private long keys;
@@ -101,20 +131,27 @@ public final class BackupScan {
         private int databases = 1;
 
         static Shard read(BackupFiles.Shard shard, long now) throws IOException {
+            try {
+                return read(shard.file(), shard.slots(), now);
+            } catch (RdbFormatException unread) {
+                throw new RefusedException(
+                        ShardFile.reason(shard.file().getFileName().toString(), unread));
+            }
+        }
+
+        static Shard read(Path path, SlotSet slots, long now) throws IOException {
             Shard found = new Shard();
-            try (ShardFile source = new ShardFile(shard.file())) {
+            try (ShardFile source = new ShardFile(path)) {
                 RdbFile file = RdbFile.open(source, true);
                 while (file.next()) {
-                    found.add(file, shard.slots(), now);
+                    found.add(file, slots, now);
                 }
+                file.requireAllKeys();
                 String memory = file.aux().getOrDefault("used-mem", "");
                 found.memoryBytes = memory.matches("[0-9]{1,18}")
                         ? Long.parseLong(memory)
                         : Arrays.stream(found.bytes).sum() + BESIDE * found.keys;
                 return found;
-            } catch (RdbFormatException damage) {
-                throw new RefusedException(
-                        PlanObstacle.BACKUP_DAMAGED, shard.file().getFileName(), String.valueOf(damage.getMessage()));
             }
         }
 
@@ -133,7 +170,9 @@ public final class BackupScan {
                 return;
             }
             keys++;
-            versions[file.valueVersion()]++;
+            if (versions[file.valueVersion()]++ == 0) {
+                examples[file.valueVersion()] = KeyName.of(file.key());
+            }
             bytes[slot] += file.key().length + file.valueBytes();
             databases = Math.max(databases, file.database() + 1);
         }

@@ -12,7 +12,6 @@ import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
@@ -100,9 +99,9 @@ final class ShardUpload implements SlotGroups.Way {
                     send(file, slot);
                 }
             }
-        } catch (RdbFormatException damage) {
+        } catch (RdbFormatException unread) {
             throw new RefusedException(
-                    PlanObstacle.BACKUP_DAMAGED, shard.file().getFileName(), String.valueOf(damage.getMessage()));
+                    ShardFile.reason(shard.file().getFileName().toString(), unread));
         }
         sendAll();
         return new Sent(shard, counts, expires, databases);

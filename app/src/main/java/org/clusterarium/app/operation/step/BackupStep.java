@@ -8,6 +8,7 @@ import org.clusterarium.app.operation.backup.BackupFiles;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
@@ -42,6 +43,7 @@ abstract class BackupStep extends NodeStep {
     /** {@link PlanStep.SaveData}. The file has the id of the master, even if a replica is read. */
     static final class SaveData extends BackupStep {
         private final PlanStep.SaveData step;
+        private volatile List<Verification> readBack = List.of();
 
         SaveData(StepContext context, PlanStep.SaveData step) {
             super(context);
@@ -55,8 +57,13 @@ abstract class BackupStep extends NodeStep {
 
         @Override
         public void begin() {
-            write(files -> files.save(
-                    context().servers().data(), addressOf(step.node()), addressOf(step.master()), step.master()));
+            write(files -> readBack = List.of(files.save(
+                    context().servers().data(), addressOf(step.node()), addressOf(step.master()), step.master())));
+        }
+
+        @Override
+        public List<Verification> verifications() {
+            return readBack;
         }
     }
 
@@ -73,7 +80,13 @@ abstract class BackupStep extends NodeStep {
 
         @Override
         public void begin() {
-            nodeViews(context().members(), views -> write(files -> files.save(unmoved(views))));
+            nodeViews(
+                    context().members(),
+                    views -> write(files -> {
+                        files.save(unmoved(views));
+                        // as a restore does: this reads the description back, and finds the file of each shard
+                        files.shards();
+                    }));
         }
 
         /** @throws RefusedException if slots have changed hands since the first copy was made, or are on their way: their keys may be in no copy */

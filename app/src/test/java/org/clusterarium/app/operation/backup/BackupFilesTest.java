@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.DataSource;
+import org.clusterarium.embeddednode.data.rdb.Crc64;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -32,12 +36,54 @@ class BackupFilesTest {
     private Path folder;
 
     private void save(NodeId master, int port) throws IOException {
+        save(master, port, image("REDIS0009", 0));
+    }
+
+    private Verification save(NodeId master, int port, byte[] image) throws IOException {
         DataSource data = (node, sink) -> {
-            sink.write("REDIS".getBytes(StandardCharsets.US_ASCII));
-            return 5;
+            sink.write(image);
+            return image.length;
         };
         NodeAddress address = NodeAddress.of("127.0.0.1", port);
-        new BackupFiles(folder).save(data, address, address, master);
+        return new BackupFiles(folder).save(data, address, address, master);
+    }
+
+    /** A file with one key, whose value is a string under this type byte. */
+    private static byte[] image(String magic, int type) {
+        ByteBuffer image = ByteBuffer.allocate(23).order(ByteOrder.LITTLE_ENDIAN);
+        image.put(magic.getBytes(StandardCharsets.US_ASCII)).put(new byte[] {(byte) type, 1, 'k', 1, 'v', -1});
+        return image.putLong(Crc64.of(image.array(), 0, image.position())).array();
+    }
+
+    @Test
+    void aSoundFileWithAnUnknownTypeIsKeptButNotVerifiedAndNeverCalledDamaged() throws IOException {
+        assertThat(save(FORMER, 7000, image("REDIS0015", 0)).outcome()).isEqualTo(Verification.Outcome.PASSED);
+        byte[] withoutChecksum = image("REDIS0015", 29);
+        ByteBuffer.wrap(withoutChecksum).putLong(15, 0);
+
+        for (byte[] image :
+                List.of(image("REDIS0015", 29), image("REDIS0014", 40), image("VALKEY081", 28), withoutChecksum)) {
+            Verification result = save(FORMER, 7000, image);
+            new BackupFiles(folder).save(CLUSTER);
+
+            assertThat(result.outcome()).isEqualTo(Verification.Outcome.UNVERIFIED);
+            assertThat(result.what().text()).contains("newer than this program", "can load it");
+            assertThatThrownBy(() -> BackupScan.of(folder))
+                    .hasMessageContaining("newer than this program")
+                    .hasMessageNotContaining("damaged");
+        }
+    }
+
+    @Test
+    void aDamagedDownloadFailsAndLeavesTheEarlierBackup() throws IOException {
+        save(FORMER, 7000);
+        new BackupFiles(folder).save(CLUSTER);
+        byte[] image = image("REDIS0014", 0);
+        image[9] = 29;
+
+        assertThatThrownBy(() -> save(FORMER, 7000, image)).hasMessageContaining("is damaged");
+
+        assertThat(BackupScan.of(folder).content().keys()).isOne();
     }
 
     private List<String> names() throws IOException {

@@ -92,8 +92,22 @@ public final class DumpPayload {
 
     /** Whether every server from 7.0 on takes an intact payload, to which replicas and files may be given it as it is. */
     public static boolean isWidelyReadable(byte[] payload) {
-        return new RdbInput(payload, payload.length - FOOTER).readLittleEndian(VERSION_BYTES)
-                <= RdbFormat.VERSION_WITH_STREAMS;
+        return version(payload) <= RdbFormat.VERSION_WITH_STREAMS;
+    }
+
+    /** The version of the format that an intact payload names. */
+    static int version(byte[] payload) {
+        return (int) new RdbInput(payload, payload.length - FOOTER).readLittleEndian(VERSION_BYTES);
+    }
+
+    /** Whether this program knows the form of the value in an intact payload. */
+    static boolean isKnown(byte[] payload) {
+        return RdbFormat.isKnown(payload[0] & 0xff, version(payload));
+    }
+
+    /** Whether this program knows all forms of values in this version of the RDB format. */
+    public static boolean isKnown(int version) {
+        return RdbFormat.isKnown(version);
     }
 
     /**

@@ -51,6 +51,32 @@ final class FileInput extends RdbInput {
         return checksum;
     }
 
+    /** The next byte, which stays unread; negative at the end of the file. */
+    int peek() {
+        try {
+            int next = readByte();
+            position--;
+            return next;
+        } catch (RdbFormatException end) {
+            return -1;
+        }
+    }
+
+    /**
+     * Reads on without understanding the bytes, until it has passed a checksum of all that came before. The CRC of data and their checksum is 0.
+     *
+     * @param mayLackChecksum whether the end of a file from a server with {@code rdbchecksum no} also counts
+     */
+    boolean reachesChecksum(boolean mayLackChecksum) {
+        long sum = checksum();
+        long lastEight = -1;
+        for (; sum != 0 && peek() >= 0; position++) {
+            sum = Crc64.of(sum, bytes, position, 1);
+            lastEight = lastEight << Byte.SIZE | bytes[position] & 0xff;
+        }
+        return sum == 0 || mayLackChecksum && lastEight == 0;
+    }
+
     /** Reads bytes that may be gone already. */
     void read(long offset, byte[] into, int length) throws IOException {
         int done = 0;

@@ -23,16 +23,17 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
     public record FieldExpiry(byte[] field, long atMillis) {}
 
     /**
-     * Converts a value only if the server cannot take it as it is.
+     * Converts a value only if the server cannot take it as it is. A form that is not known here is passed on unread.
      *
      * @param dumped by any server
      * @param reads whether the server knows a version of the format
-     * @throws RdbFormatException if the value has a form that is not known here
+     * @throws RdbFormatException if the server cannot take the value, and this program cannot convert it
      */
     public static PortableValue of(byte[] dumped, IntPredicate reads) {
         int type = dumped[0] & 0xff;
-        if (type <= RdbFormat.TYPE_STREAM_4 && reads.test(RdbFormat.versionWith(type))) {
-            return new PortableValue(DumpPayload.withOldestVersion(dumped), List.of());
+        boolean isKnown = DumpPayload.isKnown(dumped);
+        if (reads.test(isKnown ? RdbFormat.versionWith(type) : DumpPayload.version(dumped))) {
+            return new PortableValue(isKnown ? DumpPayload.withOldestVersion(dumped) : dumped, List.of());
         }
         Value value = read(dumped);
         List<FieldExpiry> expiries = new ArrayList<>();
@@ -52,8 +53,16 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
         return RdbFormat.keyType(dumped[0] & 0xff) == KeyType.MODULE;
     }
 
-    /** Reads every form that is known here, also hashes whose fields expire. */
+    /** Whether it is an array of Redis 8.8, which no other type can stand for. */
+    public static boolean isArray(byte[] dumped) {
+        return dumped[0] == RdbFormat.TYPE_ARRAY && DumpPayload.isKnown(dumped);
+    }
+
+    /** Reads every form that the node stores, also hashes whose fields expire. */
     static Value read(byte[] dumped) {
+        if (!DumpPayload.isKnown(dumped)) {
+            throw new RdbFormatException("Value type " + (dumped[0] & 0xff) + " is newer than this program", 0);
+        }
         ConfigStore config = new ConfigStore();
         config.set(Directives.ANSWER_AS, ServerVersion.REDIS_8_0);
         return DumpPayload.read(dumped, new Databases(1, false, () -> 0, config).values());

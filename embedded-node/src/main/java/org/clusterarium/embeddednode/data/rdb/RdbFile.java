@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
+import org.clusterarium.embeddednode.data.rdb.RdbFormatException.Kind;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.keyspace.ValueSize;
@@ -33,6 +34,8 @@ public final class RdbFile {
     private static final int MODULE_NAME = 9;
     private static final int MODULE_VERSION_BITS = 10;
 
+    private static final int GZIP = 0x1f;
+
     private final boolean checks;
     private final FileInput in;
     private final ValueSkipper skipper;
@@ -49,6 +52,8 @@ public final class RdbFile {
     private long start;
 
     private long end;
+    /** Where the file became unreadable. */
+    private long failedAt = Long.MAX_VALUE;
 
     private final byte[] footer = new byte[FOOTER];
 
@@ -56,6 +61,10 @@ public final class RdbFile {
         this.checks = checks;
         this.in = new FileInput(source, checks);
         this.skipper = new ValueSkipper(in, size);
+        if (in.peek() == GZIP) {
+            throw new RdbFormatException(Kind.COMPRESSED, "The file is compressed");
+        }
+        requireNoCommand();
         this.version = RdbReader.version(in.readRaw(RdbFormat.MAGIC_LENGTH));
     }
 
@@ -77,13 +86,43 @@ public final class RdbFile {
      * Goes to the next key.
      *
      * @return false at the end
-     * @throws RdbFormatException if the file is damaged, or has a form of value that is not known here
+     * @throws RdbFormatException if the file is damaged, or has a form of value that is not known here. Only the checksum tells these apart
      */
     public boolean next() throws IOException {
         try {
-            return advance();
+            try {
+                return advance();
+            } catch (RdbFormatException unread) {
+                failedAt = in.offset();
+                boolean isSound = checks && in.reachesChecksum(!RdbFormat.isKnown(version));
+                throw isSound ? new RdbFormatException(Kind.NEWER, String.valueOf(unread.getMessage())) : unread;
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /**
+     * Call it after the last key.
+     *
+     * @throws RdbFormatException if these keys are only the beginning of an append-only file: its preamble, or the base file in its folder
+     */
+    public void requireAllKeys() throws IOException {
+        if ("1".equals(aux.get("aof-base"))) {
+            throw new RdbFormatException(Kind.APPEND_ONLY, "The file is the base of an append-only file");
+        }
+        try {
+            requireNoCommand();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** An append-only file has commands, and timestamps between them. */
+    private void requireNoCommand() {
+        int next = in.peek();
+        if (next == '*' || next == '#') {
+            throw new RdbFormatException(Kind.APPEND_ONLY, "The file has commands at offset " + in.offset());
         }
     }
 
@@ -129,6 +168,9 @@ public final class RdbFile {
     }
 
     private void readKey(int opcode) {
+        if (!RdbFormat.isKnown(opcode, version)) {
+            throw in.damaged("Value type " + opcode + " is not supported");
+        }
         type = opcode;
         readName();
         in.keep();
@@ -202,7 +244,7 @@ public final class RdbFile {
 
     /** How far the file has been read, in bytes. */
     public long offset() {
-        return in.offset();
+        return Math.min(in.offset(), failedAt);
     }
 
     public boolean expires() {

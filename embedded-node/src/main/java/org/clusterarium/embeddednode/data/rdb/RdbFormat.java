@@ -14,8 +14,10 @@ final class RdbFormat {
     static final int VERSION_WITH_STREAMS = 10;
     /** First version of redis-server that has {@link #TYPE_HASH_FIELD_TTL}. */
     static final int VERSION_OF_REDIS_FIELDS = 12;
-    /** Of redis-server 8.6, the newest one that is known here. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
+    /** Of redis-server 8.6. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
     static final int VERSION_OF_REDIS_8_6 = 13;
+    /** Of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
+    static final int VERSION_OF_REDIS_8_8 = 14;
     /** Newest version that Valkey shares with redis-server; between this and its own one it reads nothing. */
     static final int VERSION_SHARED = 11;
     /** Valkey's own version, which has {@link #TYPE_HASH_2}. */
@@ -68,6 +70,10 @@ final class RdbFormat {
     static final int TYPE_HASH_LISTPACK_FIELD_TTL = 25;
     /** With the ids of messages that idempotent producers have sent. */
     static final int TYPE_STREAM_4 = 26;
+    /** With the pending entries that XNACK has released. */
+    static final int TYPE_STREAM_5 = 27;
+
+    static final int TYPE_ARRAY = 28;
 
     static final int LENGTH_14_BITS = 0x40;
     static final int LENGTH_32_BITS = 0x80;
@@ -83,10 +89,20 @@ final class RdbFormat {
     static boolean isRead(long version, ServerVersion reader) {
         return reader.isValkey()
                 ? version <= VERSION_SHARED || version == VERSION_OF_VALKEY
-                : version <= VERSION_OF_REDIS_8_6;
+                : version <= VERSION_OF_REDIS_8_8;
     }
 
-    /** The oldest version that has this form of a value; for forms that are not known here, the newest. */
+    /** Whether this program knows all forms of values that this version has. */
+    static boolean isKnown(int version) {
+        return version <= VERSION_OF_REDIS_8_8 || version == VERSION_OF_VALKEY;
+    }
+
+    /** Whether the number of a form means what it means here. A later Valkey can give the numbers of redis-server to other forms. */
+    static boolean isKnown(int type, int version) {
+        return type <= TYPE_HASH_2 || version <= VERSION_OF_VALKEY && type >= TYPE_HASH_FIELD_TTL && type <= TYPE_ARRAY;
+    }
+
+    /** The oldest version that has this form of a value, which must be known here. */
     static int versionWith(int type) {
         return switch (type) {
             case TYPE_HASH_LISTPACK, TYPE_ZSET_LISTPACK, TYPE_QUICKLIST, TYPE_STREAM_2 -> VERSION_WITH_STREAMS;
@@ -94,6 +110,7 @@ final class RdbFormat {
             case TYPE_HASH_2 -> VERSION_OF_VALKEY;
             case TYPE_HASH_FIELD_TTL, TYPE_HASH_LISTPACK_FIELD_TTL -> VERSION_OF_REDIS_FIELDS;
             case TYPE_STREAM_4 -> VERSION_OF_REDIS_8_6;
+            case TYPE_STREAM_5, TYPE_ARRAY -> VERSION_OF_REDIS_8_8;
             default -> VERSION_WRITTEN;
         };
     }
@@ -105,7 +122,8 @@ final class RdbFormat {
             case TYPE_LIST, TYPE_LIST_ZIPLIST, TYPE_QUICKLIST_ZIPLISTS, TYPE_QUICKLIST -> KeyType.LIST;
             case TYPE_SET, TYPE_SET_INTSET, TYPE_SET_LISTPACK -> KeyType.SET;
             case TYPE_ZSET_TEXT, TYPE_ZSET, TYPE_ZSET_ZIPLIST, TYPE_ZSET_LISTPACK -> KeyType.SORTED_SET;
-            case TYPE_STREAM_1, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4 -> KeyType.STREAM;
+            case TYPE_STREAM_1, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5 -> KeyType.STREAM;
+            case TYPE_ARRAY -> KeyType.ARRAY;
             case TYPE_MODULE_OLD, TYPE_MODULE -> KeyType.MODULE;
             default -> KeyType.HASH;
         };

@@ -4,8 +4,30 @@ package org.clusterarium.embeddednode.data.rdb;
 public final class RdbFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** Why a file cannot be read. Only {@link RdbFile} tells other kinds than {@link #DAMAGED}. */
+    public enum Kind {
+        DAMAGED,
+        /** It has a form of value that this program does not know, and no sign of damage. */
+        NEWER,
+        /** It is an append-only file or a part of one, so some keys exist only as commands. */
+        APPEND_ONLY,
+        /** By gzip. */
+        COMPRESSED
+    }
+
+    private final Kind kind;
+
     /** @param offset position in the image, in bytes */
     public RdbFormatException(String what, long offset) {
-        super(what + " at offset " + offset, null, false, false);
+        this(Kind.DAMAGED, what + " at offset " + offset);
+    }
+
+    RdbFormatException(Kind kind, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 }

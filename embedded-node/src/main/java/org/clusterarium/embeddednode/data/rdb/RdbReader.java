@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
-/** Reads an RDB image of any server up to redis 8.6 and, for a node that answers as Valkey, Valkey 9 ({@code rdbLoadRio}). */
+/** Reads an RDB image of any server up to redis 8.8 and, for a node that answers as Valkey, Valkey 9 ({@code rdbLoadRio}). */
 public final class RdbReader {
     /** Most databases a server can have; a larger number in a file is damage. */
     private static final int MAX_DATABASES = 1 << 20;

@@ -37,6 +37,9 @@ public final class SameValue {
             return true;
         }
         try {
+            if (PortableValue.isArray(one) && PortableValue.isArray(other)) {
+                return array(one).equals(array(other));
+            }
             Value first = PortableValue.read(one);
             Value second = PortableValue.read(other);
             return first.type() == second.type()
@@ -44,6 +47,19 @@ public final class SameValue {
         } catch (RdbFormatException unreadable) {
             return false;
         }
+    }
+
+    /** Whether it proves a difference if {@link #in} is false. It does not if one is a value of a module, or has a form that is newer than this program. */
+    public static boolean canCompare(byte[] one, byte[] other) {
+        return isReadable(one) && isReadable(other);
+    }
+
+    private static boolean isReadable(byte[] payload) {
+        return DumpPayload.isKnown(payload) && !PortableValue.isOfModule(payload);
+    }
+
+    private static List<ByteBuffer> array(byte[] payload) {
+        return new ArrayReader(new RdbInput(payload, 1, payload.length - FOOTER)).content();
     }
 
     private static List<ByteBuffer> content(Value value, boolean withFieldExpiry) {

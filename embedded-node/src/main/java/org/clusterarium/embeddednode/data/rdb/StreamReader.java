@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.keyspace.StreamNode;
 import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
-/** Reads a stream in the forms of redis 5, 7.0, 7.2 and 8.6 ({@code rdbLoadObject}, {@code t_stream.c}). */
+/** Reads a stream in the forms of redis 5, 7.0, 7.2, 8.6 and 8.8 ({@code rdbLoadObject}, {@code t_stream.c}). */
 final class StreamReader {
     private static final int ID_BYTES = 16;
 
@@ -57,7 +57,7 @@ final class StreamReader {
         for (long i = 0; i < groups; i++) {
             readGroup();
         }
-        if (type == RdbFormat.TYPE_STREAM_4) {
+        if (type >= RdbFormat.TYPE_STREAM_4) {
             skipProducers();
         }
         return stream;
@@ -111,6 +111,9 @@ final class StreamReader {
         for (long i = 0; i < consumers; i++) {
             readConsumer(group, unowned);
         }
+        if (type >= RdbFormat.TYPE_STREAM_5) {
+            readReleased(group, unowned);
+        }
         if (!unowned.isEmpty()) {
             throw in.damaged("Pending entry that belongs to no consumer");
         }
@@ -139,8 +142,20 @@ final class StreamReader {
         if (group.consumer(name) != null) {
             throw in.damaged("Duplicated consumer name");
         }
-        StreamConsumer consumer = group.addConsumer(name, seen);
-        long owned = in.readItemCount();
+        assign(in.readItemCount(), group.addConsumer(name, seen), group, unowned);
+    }
+
+    /** Entries that XNACK has released have no consumer. Here they get one with an empty name, as XPENDING of Redis 8.8 shows them, and can be claimed. */
+    private void readReleased(StreamGroup group, Map<StreamId, Delivery> unowned) {
+        long released = in.readItemCount();
+        if (released > 0) {
+            byte[] name = new byte[0];
+            StreamConsumer known = group.consumer(name);
+            assign(released, known == null ? group.addConsumer(name, 0) : known, group, unowned);
+        }
+    }
+
+    private void assign(long owned, StreamConsumer consumer, StreamGroup group, Map<StreamId, Delivery> unowned) {
         for (long i = 0; i < owned; i++) {
             Delivery delivery = unowned.remove(rawId(in));
             if (delivery == null) {

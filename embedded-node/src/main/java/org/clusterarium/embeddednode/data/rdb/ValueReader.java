@@ -20,7 +20,7 @@ import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body of a value in any form that a server from redis 2.6 to 8.6 and Valkey 9 writes ({@code rdbLoadObject}). Memory taken is
+ * Reads the body of a value in any form that a server from redis 2.6 to 8.8 and Valkey 9 writes ({@code rdbLoadObject}). Memory taken is
  * bounded by the bytes that are there and what they decompress to.
  */
 final class ValueReader {
@@ -62,8 +62,12 @@ final class ValueReader {
             case RdbFormat.TYPE_ZSET -> sortedSet(from -> Double.longBitsToDouble(from.readLittleEndian(8)));
             case RdbFormat.TYPE_ZSET_ZIPLIST -> packedSortedSet(Ziplist.elements(in.readString()));
             case RdbFormat.TYPE_ZSET_LISTPACK -> packedSortedSet(Listpack.elements(in.readString()));
-            case RdbFormat.TYPE_STREAM_1, RdbFormat.TYPE_STREAM_2, RdbFormat.TYPE_STREAM_3, RdbFormat.TYPE_STREAM_4 ->
-                new StreamReader(in, type, values).read();
+            case RdbFormat.TYPE_STREAM_1,
+                    RdbFormat.TYPE_STREAM_2,
+                    RdbFormat.TYPE_STREAM_3,
+                    RdbFormat.TYPE_STREAM_4,
+                    RdbFormat.TYPE_STREAM_5 -> new StreamReader(in, type, values).read();
+            case RdbFormat.TYPE_ARRAY -> throw in.damaged("Arrays are not supported (value type " + type + ")");
             case RdbFormat.TYPE_MODULE_OLD, RdbFormat.TYPE_MODULE ->
                 throw in.damaged("Values of modules are not supported (value type " + type + ")");
             default -> throw in.damaged("Value type " + type + " is not supported");

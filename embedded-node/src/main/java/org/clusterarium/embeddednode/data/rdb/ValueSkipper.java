@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.rdb;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.model.keyspace.ValueSize;
 
-/** Finds the end of a value without decoding it ({@code rdbLoadObject}). Knows every form that {@link ValueReader} reads, and those of modules. */
+/** Finds the end of a value without decoding it ({@code rdbLoadObject}). Knows every form that {@link ValueReader} reads, arrays, and those of modules. */
 final class ValueSkipper {
     private static final int RAW_ID_BYTES = 16;
     /** Of a list: one long element. */
@@ -80,8 +80,12 @@ final class ValueSkipper {
                         listpack(1);
                     }
                 });
-            case RdbFormat.TYPE_STREAM_1, RdbFormat.TYPE_STREAM_2, RdbFormat.TYPE_STREAM_3, RdbFormat.TYPE_STREAM_4 ->
-                stream(type);
+            case RdbFormat.TYPE_STREAM_1,
+                    RdbFormat.TYPE_STREAM_2,
+                    RdbFormat.TYPE_STREAM_3,
+                    RdbFormat.TYPE_STREAM_4,
+                    RdbFormat.TYPE_STREAM_5 -> stream(type);
+            case RdbFormat.TYPE_ARRAY -> new ArrayReader(in).skip(size);
             case RdbFormat.TYPE_MODULE -> {
                 in.readUnsigned();
                 module();
@@ -167,8 +171,11 @@ final class ValueSkipper {
                 in.skip(type >= RdbFormat.TYPE_STREAM_3 ? 16 : 8);
                 each(() -> in.skip(RAW_ID_BYTES));
             });
+            if (type >= RdbFormat.TYPE_STREAM_5) {
+                each(() -> in.skip(RAW_ID_BYTES));
+            }
         });
-        if (type == RdbFormat.TYPE_STREAM_4) {
+        if (type >= RdbFormat.TYPE_STREAM_4) {
             numbers(2);
             each(() -> {
                 in.skipString();

@@ -185,9 +185,9 @@ class DumpPayloadTest {
     @Test
     void aNewerVersionAndAWrongChecksumAreNotIntact() {
         byte[] body = {1, 'a'};
-        assertThat(DumpPayload.isIntact(payload(0, body, 13), ServerVersion.REDIS_7_0))
-                .isTrue();
         assertThat(DumpPayload.isIntact(payload(0, body, 14), ServerVersion.REDIS_7_0))
+                .isTrue();
+        assertThat(DumpPayload.isIntact(payload(0, body, 15), ServerVersion.REDIS_7_0))
                 .isFalse();
         byte[] wrong = payload(0, body, 9);
         Arrays.fill(wrong, wrong.length - 8, wrong.length, (byte) 0);

@@ -1,0 +1,43 @@
+package org.clusterarium.embeddednode.data.rdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** Arrays of Redis 8.8, and forms of values that no server has yet. */
+class NewerValuesTest {
+    private static byte[] payload(String hex, int version) {
+        byte[] value = HexFormat.of().parseHex(hex.replace(" ", ""));
+        RdbOutput out = new RdbOutput();
+        out.writeRaw(value, 0, value.length);
+        out.writeLittleEndian(version, 2);
+        out.writeLittleEndian(out.checksum(), 8);
+        return out.toArray();
+    }
+
+    @Test
+    void anUnknownFormIsPassedOnUnreadOrRefused() {
+        byte[] newer = payload("1d 01 61", 15);
+        assertThat(PortableValue.of(newer, version -> version <= 15).payload()).isEqualTo(newer);
+        assertThatThrownBy(() -> PortableValue.of(newer, version -> version <= 14))
+                .hasMessageContaining("newer than this program");
+
+        byte[] ofValkey = payload("1c 01 61", 81);
+        assertThat(PortableValue.isArray(ofValkey)).isFalse();
+        assertThat(PortableValue.of(ofValkey, version -> version == 81).payload())
+                .isEqualTo(ofValkey);
+        assertThat(SameValue.canCompare(newer, payload("1d 01 62", 15))).isFalse();
+    }
+
+    @Test
+    void arraysDifferInValueIndexAndCursorButNotInTheEncodingOfAText() {
+        byte[] array = payload("1c 01 00 00 03 01 37", 14);
+        assertThat(SameValue.canCompare(array, array)).isTrue();
+        assertThat(SameValue.in(array, payload("1c 01 00 00 03 c0 07", 14))).isTrue();
+        assertThat(SameValue.in(array, payload("1c 01 00 00 03 01 38", 14))).isFalse();
+        assertThat(SameValue.in(array, payload("1c 01 00 01 03 01 37", 14))).isFalse();
+        assertThat(SameValue.in(array, payload("1c 01 01 00 00 03 01 37", 14))).isFalse();
+    }
+}
