@@ -80,6 +80,12 @@ final class ValueSkipper {
                         listpack(1);
                     }
                 });
+            default -> streamArrayOrModule(type);
+        }
+    }
+
+    private void streamArrayOrModule(int type) {
+        switch (type) {
             case RdbFormat.TYPE_STREAM_1,
                     RdbFormat.TYPE_STREAM_2,
                     RdbFormat.TYPE_STREAM_3,
