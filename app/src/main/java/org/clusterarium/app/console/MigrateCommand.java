@@ -174,7 +174,8 @@ final class MigrateCommand extends ServerCommand {
         ConnectionRequest from = sharesLogin || !hasOwnLogin && given.saved().isPresent()
                 ? given
                 : given.as(own.user(), own.passwordFile(), own.ask());
-        Side first = side(sharesLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
+        Side first =
+                side(sharesLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
         Side second;
         try {
             second = side(environment, to, target, targetMaster, names.getLast());

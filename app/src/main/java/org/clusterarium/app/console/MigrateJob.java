@@ -105,7 +105,8 @@ final class MigrateJob {
         String checks = " Checked: its keys, its login and its files are gone."
                 + (command.reopen ? " The users have their previous rights." : "");
         console.tell(
-                () -> new FinishedDocument(true, isVerified, notes.stream().map(this::note).toList()),
+                () -> new FinishedDocument(
+                        true, isVerified, notes.stream().map(this::note).toList()),
                 () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
         return 0;
     }
@@ -220,7 +221,8 @@ final class MigrateJob {
                     case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";
                     case NOT_BEGUN -> " Start it without --resume and --finish.";
                     case LEFT_READ_ONLY ->
-                        " \"clusterarium migrate " + notice.facts().getFirst() + " --finish --reopen\" gives them back.";
+                        " \"clusterarium migrate " + notice.facts().getFirst()
+                                + " --finish --reopen\" gives them back.";
                     default -> option == null ? "" : " " + option + " accepts this.";
                 };
     }

@@ -18,8 +18,9 @@ record AclUser(String name, List<String> flags, String commands, List<String> se
     /** @throws MigrationException if the server does not tell them */
     static List<AclUser> all(Links links, NodeAddress server) {
         List<String> names = texts(links.ask(server, NodeCommand.of("ACL", "USERS")));
-        List<NodeCommand> questions =
-                names.stream().map(name -> NodeCommand.of("ACL", "GETUSER", name)).toList();
+        List<NodeCommand> questions = names.stream()
+                .map(name -> NodeCommand.of("ACL", "GETUSER", name))
+                .toList();
         List<NodeReply> replies = links.send(server, questions);
         return IntStream.range(0, names.size())
                 .mapToObj(i -> of(names.get(i), Links.required(server, questions.get(i), replies.get(i))))
@@ -39,7 +40,10 @@ record AclUser(String name, List<String> flags, String commands, List<String> se
     }
 
     private static String commands(NodeReply rules) {
-        return rules.fields().getOrDefault("commands", new NodeReply.Nothing()).text().orElse("-@all");
+        return rules.fields()
+                .getOrDefault("commands", new NodeReply.Nothing())
+                .text()
+                .orElse("-@all");
     }
 
     private static List<String> texts(NodeReply list) {

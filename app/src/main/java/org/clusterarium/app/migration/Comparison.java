@@ -313,12 +313,14 @@ final class Comparison implements AutoCloseable {
             for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
                 read(source, run.from, portion).forEach((key, value) -> {
                     if (value.payload().filter(PortableValue::isOfModule).isEmpty()) {
-                        throw new MigrationException(Kind.NOT_REPAIRED, run.to.name(), key.id().name());
+                        throw new MigrationException(
+                                Kind.NOT_REPAIRED, run.to.name(), key.id().name());
                     }
                 });
             }
         }
-        progress.note(Notice.of(Kind.STILL_DIFFERENT, run.to.name(), keys.getFirst().id().name()));
+        progress.note(Notice.of(
+                Kind.STILL_DIFFERENT, run.to.name(), keys.getFirst().id().name()));
     }
 
     private void repair(List<Key> keys, boolean isNew) {
@@ -356,10 +358,18 @@ final class Comparison implements AutoCloseable {
                 boolean isExpiring = Stream.of(one, other)
                         .anyMatch(
                                 value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
-                suspects.add(new Suspect(key, kind.filter(any -> !isExpiring && !run.streams.isScanning()), isNew));
+                boolean isProven = one != null && other != null && canCompare(one, other) && !isExpiring;
+                suspects.add(new Suspect(key, kind.filter(any -> isProven && !run.streams.isScanning()), isNew));
                 changes++;
             }
         }
+    }
+
+    /** Equal values that this program cannot read can have different bytes. They are copied again, but are no difference. */
+    private static boolean canCompare(KeyValue one, KeyValue other) {
+        return one.payload().isEmpty()
+                || other.payload().isEmpty()
+                || SameValue.canCompare(one.payload().get(), other.payload().get());
     }
 
     private void awaitTarget() {

@@ -2,7 +2,6 @@ package org.clusterarium.app.migration;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +17,7 @@ import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -59,10 +59,13 @@ final class Inspection {
             info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
             expiringHashes += expiringHashes(info);
         }
+        ValueFormats formats = FormatInspection.of(
+                links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
         return new Inventory(
                 side.name(),
                 layout,
                 versions,
+                formats,
                 memory,
                 keys,
                 databases(),
@@ -74,11 +77,14 @@ final class Inspection {
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
-                refusedReplication(),
+                // in a snapshot, a value of an unknown form hides all keys after it. DUMP passes such values on unread
+                formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
                 refusedSwitch(),
                 links.parameter(first, "repl-backlog-size").orElse(0),
                 links.parameter(first, "min-replicas-to-write").orElse(0) > 0,
-                layout.addresses().stream().flatMap(master -> clock(master).stream()).toList(),
+                layout.addresses().stream()
+                        .flatMap(master -> clock(master).stream())
+                        .toList(),
                 side.unnamedMaster());
     }
 
@@ -99,25 +105,35 @@ final class Inspection {
             return Optional.empty();
         }
         long millis = time.getFirst() * 1_000 + time.getLast() / 1_000;
-        return Optional.of(new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
+        return Optional.of(
+                new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
     }
 
     /** Each server has users of its own. */
     private Inventory.Users users() {
         List<AclUser> users = layout.addresses().stream()
-                .filter(master -> links.tryAsk(master, NodeCommand.of("ACL", "USERS")).isOk()
-                        && links.tryAsk(master, NodeCommand.of("ACL", "GETUSER", "default")).isOk())
+                .filter(master ->
+                        links.tryAsk(master, NodeCommand.of("ACL", "USERS")).isOk()
+                                && links.tryAsk(master, NodeCommand.of("ACL", "GETUSER", "default"))
+                                        .isOk())
                 .flatMap(master -> AclUser.all(links, master).stream())
                 .toList();
         WriteCommands writes = new WriteCommands(links.tryAsk(first, NodeCommand.of("COMMAND")));
         return new Inventory.Users(
-                users.stream().map(AclUser::name).filter(name -> !MigrationUsers.contains(name)).collect(Collectors.toSet()),
+                users.stream()
+                        .map(AclUser::name)
+                        .filter(name -> !MigrationUsers.contains(name))
+                        .collect(Collectors.toSet()),
                 users.stream()
                         .filter(user -> user.selectors().stream().anyMatch(writes::mayBePermittedBy))
                         .map(AclUser::name)
                         .collect(Collectors.toSet()),
-                users.stream().anyMatch(user -> user.name().equals("default") && user.isOn() && user.flags().contains("nopass")),
-                users.stream().anyMatch(user -> MigrationUsers.originalOf(user.name()).isPresent()));
+                users.stream()
+                        .anyMatch(user -> user.name().equals("default")
+                                && user.isOn()
+                                && user.flags().contains("nopass")),
+                users.stream()
+                        .anyMatch(user -> MigrationUsers.originalOf(user.name()).isPresent()));
     }
 
     private static Inventory.Memory memory(Layout.Master master, InfoReply info) {

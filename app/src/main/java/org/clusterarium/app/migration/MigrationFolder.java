@@ -106,7 +106,8 @@ final class MigrationFolder implements AutoCloseable {
     Optional<Notice> delete() {
         close();
         Folders.delete(path);
-        return Optional.of(Notice.of(Kind.NOT_DELETED, String.valueOf(path.getParent()), String.valueOf(path.getFileName())))
+        return Optional.of(Notice.of(
+                        Kind.NOT_DELETED, String.valueOf(path.getParent()), String.valueOf(path.getFileName())))
                 .filter(any -> Files.exists(path));
     }
 

@@ -69,7 +69,13 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    MigrationRun(MigrationFolder folder, Side from, Side to, MigrationPreview preview, Set<Kind> accepted, Runnable permission) {
+    MigrationRun(
+            MigrationFolder folder,
+            Side from,
+            Side to,
+            MigrationPreview preview,
+            Set<Kind> accepted,
+            Runnable permission) {
         this.folder = folder;
         this.permission = permission;
         this.from = new WriteAccess(from, folder.record().from().name(), folder);
@@ -146,7 +152,8 @@ public final class MigrationRun implements Migration {
         } catch (MigrationException e) {
             if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MOST_UNQUIET_SCANS) {
                 request.set(null);
-                wanted.done.completeExceptionally(new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
+                wanted.done.completeExceptionally(
+                        new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
             } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
                 progress.note(e.notice());
                 wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
@@ -192,7 +199,10 @@ public final class MigrationRun implements Migration {
                 });
         Switch change =
                 new Switch(current, from, to, folder, now.from().refusedSwitch().isEmpty());
-        change.run(wanted.redirect, now.to().refusedReplication().isEmpty(), now.from().users().writingBySelector());
+        change.run(
+                wanted.redirect,
+                now.to().refusedReplication().isEmpty(),
+                now.from().users().writingBySelector());
         noteChecks(current, now);
         WriteAccess left = from;
         from = to;
@@ -221,7 +231,9 @@ public final class MigrationRun implements Migration {
                 progress.note(Notice.of(Kind.NOT_TOLD, side.name(), "TIME"));
             }
         }
-        progress.note(Notice.of(now.switchRisk().isEmpty() ? Kind.SOURCE_CHECKED : Kind.STILL_WRITABLE, now.from().name()));
+        progress.note(Notice.of(
+                now.switchRisk().isEmpty() ? Kind.SOURCE_CHECKED : Kind.STILL_WRITABLE,
+                now.from().name()));
         from.stillClosed().ifPresent(progress::note);
     }
 

@@ -52,7 +52,8 @@ public final class MigrationService {
     }
 
     private static Path newFolder(Path root, String name) {
-        return root.resolve(name.replaceAll("[^\\w.-]", "_") + "-" + Instant.now().getEpochSecond());
+        return root.resolve(
+                name.replaceAll("[^\\w.-]", "_") + "-" + Instant.now().getEpochSecond());
     }
 
     private void recognise(MigrationRecord record) {
@@ -91,7 +92,12 @@ public final class MigrationService {
 
     /** Changes nothing. */
     public MigrationPreview preview() {
-        return MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        MigrationPreview preview = MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        return preview.stopsAtArrays()
+                ? FormatInspection.findArray(from, preview.from())
+                        .map(preview::withArray)
+                        .orElse(preview)
+                : preview;
     }
 
     /** The risks that count as accepted: these, and those of earlier starts. */
@@ -184,7 +190,8 @@ public final class MigrationService {
 
     /** Without a record, the servers know their previous rights. */
     private List<Notice> reopenBoth() {
-        List<Side> closed = Stream.of(from, to).filter(MigrationService::hasBackups).toList();
+        List<Side> closed =
+                Stream.of(from, to).filter(MigrationService::hasBackups).toList();
         if (closed.isEmpty()) {
             throw new MigrationException(Kind.NOT_BEGUN);
         }
@@ -211,8 +218,10 @@ public final class MigrationService {
             throw new MigrationException(Kind.NOT_CLOSED, side.name());
         }
         MigrationRecord fresh = MigrationRecord.of(side.name(), side.name()).withServers(side.places(), List.of());
-        try (MigrationFolder folder = MigrationFolder.take(known.orElse(newFolder(root, side.name())), saved -> saved.or(() -> Optional.of(fresh)));
-                WriteAccess left = new WriteAccess(side, leftSide(folder.record(), side).orElse(side.name()), folder)) {
+        try (MigrationFolder folder = MigrationFolder.take(
+                        known.orElse(newFolder(root, side.name())), saved -> saved.or(() -> Optional.of(fresh)));
+                WriteAccess left =
+                        new WriteAccess(side, leftSide(folder.record(), side).orElse(side.name()), folder)) {
             if (known.isEmpty() || !left.closed().isEmpty()) {
                 left.recallBackups(layout);
             }
@@ -229,7 +238,8 @@ public final class MigrationService {
     private static Optional<String> leftSide(MigrationRecord record, Side side) {
         return Stream.of(record.to(), record.from())
                 .filter(one -> !Collections.disjoint(one.servers(), side.places()))
-                .filter(one -> !record.closedAt(one.name()).isEmpty() || record.switches() > 0 && one.equals(record.to()))
+                .filter(one ->
+                        !record.closedAt(one.name()).isEmpty() || record.switches() > 0 && one.equals(record.to()))
                 .map(MigrationRecord.Side::name)
                 .findFirst();
     }

@@ -159,8 +159,10 @@ public final class Side {
     }
 
     private boolean areSeedsReplicas() {
-        List<String> roles = NodeQueries.each(seeds, seed -> gateway.watcher().send(seed, NodeCommand.of("INFO", "replication")))
-                .values().stream()
+        List<String> roles = NodeQueries.each(
+                        seeds, seed -> gateway.watcher().send(seed, NodeCommand.of("INFO", "replication")))
+                .values()
+                .stream()
                 .filter(NodeReply::answered)
                 .map(reply -> InfoReply.of(reply).text("role").orElse(""))
                 .toList();

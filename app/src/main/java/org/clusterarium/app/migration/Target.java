@@ -144,8 +144,7 @@ final class Target implements AutoCloseable {
     /** The same for any slots. */
     SortedMap<Integer, NodeReply> positions(IntStream slots) {
         SortedMap<Integer, NodeReply> stored = new TreeMap<>();
-        List<Transaction> questions = slots
-                .mapToObj(slot -> new Transaction(
+        List<Transaction> questions = slots.mapToObj(slot -> new Transaction(
                         slot, List.of(new Write(0, NodeCommand.of("HGETALL", PositionKeys.of(slot)), List.of()))))
                 .toList();
         run(questions, false, (question, replies) -> stored.put(question.slot(), replies.getFirst()));
@@ -331,7 +330,10 @@ final class Target implements AutoCloseable {
     }
 
     private static Expiring expiring(InfoReply info) {
-        if (Inspection.expiringHashes(info) + info.number("expired_subkeys").orElse(0) + info.number("expired_fields").orElse(0) > 0) {
+        if (Inspection.expiringHashes(info)
+                        + info.number("expired_subkeys").orElse(0)
+                        + info.number("expired_fields").orElse(0)
+                > 0) {
             return Expiring.FIELDS;
         }
         return info.hasVolatileKeys() || info.number("expired_keys").orElse(0) > 0 ? Expiring.KEYS : Expiring.NOTHING;

@@ -131,20 +131,25 @@ final class WriteAccess implements AutoCloseable {
         change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
         change(
                 layout,
-                rights -> setUser(rights.user(),
-                        "-@write" + uncategorised + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : "")));
+                rights -> setUser(
+                        rights.user(),
+                        "-@write" + uncategorised
+                                + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : "")));
     }
 
     /** @throws MigrationException if a master would let a user run SET or FLUSHALL, apart from the excepted users */
     void requireClosed(Layout layout, Set<String> excepted) {
         Map<NodeAddress, List<NodeCommand>> trials = new HashMap<>();
-        layout.addresses().forEach(master -> trials.put(master, at(master)
-                .map(Rights::user)
-                .filter(user -> !excepted.contains(user))
-                .flatMap(user -> Stream.of(
-                        NodeCommand.of("ACL", "DRYRUN", user, "SET", "key", "value"),
-                        NodeCommand.of("ACL", "DRYRUN", user, "FLUSHALL")))
-                .toList()));
+        layout.addresses()
+                .forEach(master -> trials.put(
+                        master,
+                        at(master)
+                                .map(Rights::user)
+                                .filter(user -> !excepted.contains(user))
+                                .flatMap(user -> Stream.of(
+                                        NodeCommand.of("ACL", "DRYRUN", user, "SET", "key", "value"),
+                                        NodeCommand.of("ACL", "DRYRUN", user, "FLUSHALL")))
+                                .toList()));
         links.exchange(trials).forEach((master, replies) -> {
             if (replies.contains(NodeReply.Text.OK)) {
                 throw new MigrationException(Notice.Kind.NO_EFFECT, master.hostAndPort(), "ACL SETUSER");
@@ -180,10 +185,13 @@ final class WriteAccess implements AutoCloseable {
     }
 
     private void requireOpen(NodeAddress server) {
-        Map<String, String> now = AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
+        Map<String, String> now =
+                AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
         // Redis 7.0 tells the rules in an order of its own
         Function<String, Set<String>> words = rules -> Set.copyOf(List.of(rules.split(" ")));
-        if (at(server).anyMatch(rights -> !words.apply(rights.commands()).equals(words.apply(now.getOrDefault(rights.user(), ""))))) {
+        if (at(server)
+                .anyMatch(rights ->
+                        !words.apply(rights.commands()).equals(words.apply(now.getOrDefault(rights.user(), ""))))) {
             throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
         }
     }
@@ -191,7 +199,10 @@ final class WriteAccess implements AutoCloseable {
     /** The servers that have a file in which they may have saved their users. */
     Optional<Notice> savedRights() {
         String servers = side.last().servers().stream()
-                .filter(server -> !links.info(server, "server").text("config_file").orElse("").isEmpty()
+                .filter(server -> !links.info(server, "server")
+                                .text("config_file")
+                                .orElse("")
+                                .isEmpty()
                         || links.tryAsk(server, NodeCommand.of("CONFIG", "GET", "aclfile")).texts().stream()
                                 .skip(1)
                                 .anyMatch(path -> path.length > 0))
@@ -271,7 +282,8 @@ final class WriteAccess implements AutoCloseable {
     }
 
     private static NodeCommand setUser(String user, String rules) {
-        return NodeCommand.of(Stream.concat(Stream.of("ACL", "SETUSER", user), Stream.of(rules.split(" "))).toArray());
+        return NodeCommand.of(Stream.concat(Stream.of("ACL", "SETUSER", user), Stream.of(rules.split(" ")))
+                .toArray());
     }
 
     private static NodeCommand deleteBackup(Rights rights) {

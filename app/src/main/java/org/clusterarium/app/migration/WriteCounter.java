@@ -50,8 +50,8 @@ final class WriteCounter {
 
     private OptionalLong calls() {
         long calls = 0;
-        for (List<NodeReply> replies :
-                links.exchange(Links.each(masters, NodeCommand.of("INFO", "commandstats"))).values()) {
+        for (List<NodeReply> replies : links.exchange(Links.each(masters, NodeCommand.of("INFO", "commandstats")))
+                .values()) {
             InfoReply info = InfoReply.of(replies.getFirst());
             List<String> fields = info.fields().keySet().stream()
                     .filter(field -> field.startsWith(FIELD))

@@ -140,10 +140,7 @@ public final class ServerCapabilities {
                         asked.unreadable.put(target, failedImports(context.gateway(), addresses.addressOf(target))));
         steps.forEach(step -> asked.requireWay(context, step, addresses, now));
         routes.forEach(asked::requireKeys);
-        // a repair or a roll-back must be able to close slots, whatever the replicas are
-        if (plan.kind() != PlanKind.FIX && plan.kind() != PlanKind.UNDO) {
-            asked.requireReplicasRead(context.gateway(), routes, now);
-        }
+        asked.requireReplicasRead(context.gateway(), plan.kind(), routes, now);
         copies.forEach(asked::requireDatabases);
         copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
         relays.entrySet()
@@ -302,7 +299,11 @@ public final class ServerCapabilities {
     }
 
     /** A target passes keys on as it gets them. A replica that cannot read them drops them, and keeps its link up. */
-    private void requireReplicasRead(ClusterGateway gateway, Set<Way> routes, ClusterTopology now) {
+    private void requireReplicasRead(ClusterGateway gateway, PlanKind kind, Set<Way> routes, ClusterTopology now) {
+        // a repair or a roll-back must be able to close slots. An old replica must not prevent that
+        if (kind == PlanKind.FIX || kind == PlanKind.UNDO) {
+            return;
+        }
         Map<NodeAddress, KeyFormat> formats = KeyFormat.ask(
                 gateway,
                 routes.stream()

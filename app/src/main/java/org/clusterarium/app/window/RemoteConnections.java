@@ -103,12 +103,15 @@ public final class RemoteConnections implements Connections, AutoCloseable {
 
     private Optional<RemoteSession> session(ConnectionSettings settings) {
         return Optional.ofNullable(open.get(settings.name()))
-                .filter(used -> used.settings().seeds().equals(settings.seeds()) && used.settings().ssh().equals(settings.ssh()));
+                .filter(used -> used.settings().seeds().equals(settings.seeds())
+                        && used.settings().ssh().equals(settings.ssh()));
     }
 
     /** Whether the window is connected to these servers in mode OPERATE. */
     synchronized boolean isOperating(ConnectionSettings settings) {
-        return session(settings).filter(used -> used.mode() == ConnectionMode.OPERATE).isPresent();
+        return session(settings)
+                .filter(used -> used.mode() == ConnectionMode.OPERATE)
+                .isPresent();
     }
 
     /** Those with which the window is connected to these servers, or else those of the keychain. */

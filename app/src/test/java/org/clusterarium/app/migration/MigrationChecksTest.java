@@ -105,7 +105,8 @@ class MigrationChecksTest {
     void theComparisonDoesNotDeleteTheLastCopyOfMostKeys() {
         try (Running running = new Running(migrations, old, young)) {
             running.awaitFollowing();
-            young.run(IntStream.range(0, 400).mapToObj(i -> "SET own:" + i + " 1").collect(Collectors.joining(";")));
+            young.run(
+                    IntStream.range(0, 400).mapToObj(i -> "SET own:" + i + " 1").collect(Collectors.joining(";")));
             running.migration().compare();
             assertThat(running.failure()).isEqualTo(Kind.SOURCE_EMPTY);
         }
@@ -146,7 +147,9 @@ class MigrationChecksTest {
                 young.run("REPLICAOF 127.0.0.1 " + other.seed().port());
                 assertThat(running.failure()).isEqualTo(Kind.TARGET_IS_REPLICA);
             }
-            Eventually.isTrue("it replicates", () -> young.info(young.seed(), "master_link_status").equals("up"));
+            Eventually.isTrue(
+                    "it replicates",
+                    () -> young.info(young.seed(), "master_link_status").equals("up"));
             migrate(1, "OLD NEW --resume --replace-target", "is a replica of " + other.address());
             Folders.delete(migrations);
             migrate(1, "OLD NEW --replace-target", "is a replica of " + other.address(), "Nothing was changed");
@@ -189,7 +192,8 @@ class MigrationChecksTest {
             Side side = old.side(gateway);
             side.complete();
             MigrationRecord record = MigrationRecord.of("old", "new").withServers(side.places(), List.of("gone:6379"));
-            try (MigrationFolder state = MigrationFolder.take(migrations.resolve("killed"), none -> Optional.of(record));
+            try (MigrationFolder state =
+                            MigrationFolder.take(migrations.resolve("killed"), none -> Optional.of(record));
                     WriteAccess access = new WriteAccess(side, "old", state)) {
                 access.remember(side.last());
                 access.close(side.last());

@@ -237,7 +237,8 @@ public final class Replay {
         }
         if (expiring == Expiring.FIELDS) {
             for (byte[] field : CommandKeys.fields(write.command())) {
-                slot.add(new Write(write.database(), NodeCommand.of("HEXISTS", write.keys().getFirst(), field), write.keys()));
+                slot.add(new Write(
+                        write.database(), NodeCommand.of("HEXISTS", write.keys().getFirst(), field), write.keys()));
             }
         }
         slot.add(write);

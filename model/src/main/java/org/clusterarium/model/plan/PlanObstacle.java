@@ -18,10 +18,21 @@ public enum PlanObstacle {
     BACKUP_INCOMPLETE(
             "The backup has no data of slots {0}, because the file {1} is missing. Copy it into the folder, or use another backup"),
     BACKUP_DAMAGED("The file {0} of the backup is damaged: {1}. Copy it again, or use another backup"),
+    RDB_TOO_NEW(
+            "{0} has a format that is newer than this program: {1}. The server that wrote the file can load it. Start such a server with the file, or update this program"),
+    RDB_APPEND_ONLY(
+            "{0} is append-only data (AOF), and this program does not replay its commands. Start a server with a copy of all these files and appendonly yes. Then run SAVE there, and use its dump.rdb"),
+    RDB_BESIDE_APPEND_ONLY(
+            "{0} also has append-only data (AOF), which can be newer than its RDB file. Run SAVE on a server that has loaded these data. Then name the RDB file itself, not its folder"),
+    RDB_COMPRESSED("{0} is compressed with gzip. Unpack it first"),
+    BACKUP_HAS_MODULES(
+            "the backup has keys of modules, which this program cannot restore: {0}. A server with these modules can load the files"),
+    RESTORE_DATABASES(
+            "The backup has keys in database {1}, but there is no database {1} on {0}. Use a Valkey 9 cluster with enough cluster-databases. Or load the file into a single server, and copy each database with cluster import --from-db"),
     RESTORE_NOT_EMPTY(
             "Master {0} has {1} keys, but a backup needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
     RESTORE_TOO_NEW(
-            "Master {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. Restore the backup into servers of the version that it came from, or newer ones"),
+            "Master {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
     RESTORE_NO_ROOM("Master {0} has room for {1} MB but would get about {2} MB of keys. Raise maxmemory there first"),
     RESTORE_MODULES(
             "The backup has keys of modules, which cannot be restored: {0}. You can leave them out and restore all other keys"),

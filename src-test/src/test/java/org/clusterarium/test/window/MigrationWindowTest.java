@@ -162,8 +162,11 @@ class MigrationWindowTest {
         assertThat(fresh.cli("MGET", "early", "key:7", "leftover").lines()).containsExactly("1", "value:7");
         assertThat(old.cli("SET", "refused", "1")).contains("NOPERM");
         awaitState("Ready to switch back");
-        Await.until("the refused write is shown", 60, () -> old.cli("SET", "refused", "1").contains("NOPERM")
-                && window.get(window.node("migration-trouble")::isVisible));
+        Await.until(
+                "the refused write is shown",
+                60,
+                () -> old.cli("SET", "refused", "1").contains("NOPERM")
+                        && window.get(window.node("migration-trouble")::isVisible));
         window.awaitText("migration-trouble", "old is read-only since the switch");
         inspect("switched");
 

@@ -34,7 +34,9 @@ public final class MigrationButton extends Button {
 
     private void show(MigrationStatus status, Locale language) {
         boolean isWaiting = status.trouble().isPresent() && status.phase().compareTo(MigrationStatus.Phase.PAUSED) < 0;
-        boolean isRefusing = status.trouble().filter(trouble -> trouble.kind() == Notice.Kind.WRITES_REFUSED).isPresent();
+        boolean isRefusing = status.trouble()
+                .filter(trouble -> trouble.kind() == Notice.Kind.WRITES_REFUSED)
+                .isPresent();
         String waiting = isRefusing ? "brief.refusing" : "brief.waiting";
         setText(Messages.of(MigrationButton.class, "MigrationPage", language)
                 .get(isWaiting ? waiting : "brief." + status.phase()));
