@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  * loaded and linked. Each has its own because classes that are not needed cost time: those of a window a fifth of a second, those of a lab a tenth.
  */
 final class AotTraining {
-    private static final long PATIENCE_MINUTES = 3;
+    /** A run under Wine on a busy machine has taken more than three minutes. */
+    private static final long TIMEOUT_MINUTES = 10;
 
     private final Path runtime;
     private final Path options;
@@ -107,8 +108,9 @@ final class AotTraining {
 
     private static void finish(Process process, Path log) throws IOException {
         try {
-            if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
-                throw new IOException("The training run did not end: " + Files.readString(log));
+            if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                throw new IOException("The training run did not end within " + TIMEOUT_MINUTES
+                        + " minutes. The machine may be too busy. The run printed: [" + Files.readString(log) + "]");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ class MigrationPreviewTest {
                 name,
                 new Layout(true, List.of(master), List.of()),
                 List.of(),
+                new ValueFormats(List.of(), false, false),
                 List.of(),
                 new TreeMap<>(),
                 1,

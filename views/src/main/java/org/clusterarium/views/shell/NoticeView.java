@@ -17,13 +17,17 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The newest notice, at the bottom of the window; goes by itself and never takes the focus. */
 final class NoticeView extends HBox {
-    private static final Duration STAYS = Duration.seconds(8);
+    /** A notice stays for a number of ticks. A window that freezes while it builds a view then loses only one of them. */
+    private static final Duration TICK = Duration.millis(250);
+
+    private static final int TICKS_SHOWN = 32;
 
     private final WindowViewModel window;
     private final Label text = new Label();
     private final Button step = new Button();
-    private final PauseTransition timer = new PauseTransition(STAYS);
+    private final PauseTransition timer = new PauseTransition(TICK);
     private final Subscription updates;
+    private int ticksLeft;
 
     NoticeView(WindowViewModel window, Messages messages) {
         this.window = window;
@@ -44,7 +48,7 @@ final class NoticeView extends HBox {
         step.setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(icon, text, step, close);
         timer.setOnFinished(event -> {
-            if (isHover()) {
+            if (isHover() || --ticksLeft > 0) {
                 timer.playFromStart();
             } else {
                 window.dismissNotice();
@@ -61,6 +65,7 @@ final class NoticeView extends HBox {
     private void show(Optional<Notice> notice) {
         Parts.show(this, notice.isPresent());
         timer.stop();
+        ticksLeft = TICKS_SHOWN;
         notice.ifPresent(news -> {
             text.setText(news.text());
             setAccessibleText(news.text());

@@ -381,11 +381,17 @@ public final class ForecastViewModel {
 
     /** The facts of the answer, with the names of nodes that the window uses. */
     List<String> details(Answer answer) {
-        NodeNames names = NodeNames.of(answer.question().moment());
+        DeploymentSnapshot shown = answer.question().moment();
+        NodeNames names = NodeNames.of(shown);
+        // hosts of a lab that share an IP address get other ones in the simulation. Their ports stay, and are unique
+        boolean isByPort =
+                shown.hosts().stream().anyMatch(host -> host.listeners().isPresent());
         return writer.details(
                 answer.forecast(),
-                address -> answer.question().moment().topology().nodes().stream()
-                        .filter(node -> node.address().hostAndPort().equals(address))
+                address -> shown.topology().nodes().stream()
+                        .filter(node -> isByPort
+                                ? address.endsWith(":" + node.address().port())
+                                : node.address().hostAndPort().equals(address))
                         .findFirst()
                         .map(node -> names.of(node.id()))
                         .orElse(address));
