@@ -33,6 +33,7 @@
                 <include>org/clusterarium/model/deployment/SecretParameters.java</include>
                 <include>org/clusterarium/model/keyspace/Allocation.java</include>
                 <include>org/clusterarium/model/keyspace/ArraySize.java</include>
+                <include>org/clusterarium/model/parse/ConfigValue.java</include>
                 <include>org/clusterarium/model/keyspace/KeyType.java</include>
                 <include>org/clusterarium/model/keyspace/ValueSize.java</include>
                 <include>org/clusterarium/model/text/Failures.java</include>

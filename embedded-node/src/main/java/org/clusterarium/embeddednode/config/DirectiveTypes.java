@@ -56,8 +56,6 @@ final class DirectiveTypes {
 
     /** Bytes, with units b, k, kb, m, mb, g and gb. */
     static final class Memory extends DirectiveType<Long> {
-        private static final long KIBI = 1024;
-
         private final long least;
         private final long most;
 
