@@ -73,6 +73,12 @@ abstract class OperationCommand extends ServerCommand {
     private boolean stopWrites;
 
     @Option(
+            names = "--lose-writes",
+            description =
+                    "With --yes, go on although a failover can lose acknowledged writes, as with Sentinels before Redis 6.2.")
+    private boolean loseWrites;
+
+    @Option(
             names = {"--dry-run", "--cluster-simulate"},
             description = "Only show the plan.")
     boolean dryRun;
@@ -259,6 +265,9 @@ abstract class OperationCommand extends ServerCommand {
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
             if (yes && !stopWrites) {
                 planned.requireWrites();
+            }
+            if (yes && !loseWrites) {
+                planned.requirePause();
             }
             if (yes && !evict) {
                 planned.requireRoomOfHeirs();

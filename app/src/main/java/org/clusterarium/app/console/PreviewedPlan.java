@@ -93,7 +93,16 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
         }
     }
 
-    /** The same of replicas that are too small for the data of their masters. If a master is dead, any heir is better than none. */
+    /** For {@code --yes}: refuses a planned failover that can lose acknowledged writes. */
+    void requirePause() {
+        for (Risk risk : preview().risks()) {
+            if (risk instanceof Risk.WritesNotPaused(var master)) {
+                throw refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
+            }
+        }
+    }
+
+    /** For {@code --yes}: refuses replicas that are too small for the data of their masters. If a master is dead, any heir is better than none. */
     void requireRoomOfHeirs() {
         ClusterTopology now = topology();
         for (Risk risk : preview().risks()) {

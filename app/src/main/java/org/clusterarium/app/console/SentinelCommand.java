@@ -87,7 +87,8 @@ abstract class SentinelCommand extends OperationCommand {
     /** {@code sentinel failover}. */
     @Command(
             name = "failover",
-            description = "Lets the Sentinels promote a replica. If the master is running, no write is lost.")
+            description =
+                    "Lets the Sentinels promote a replica. If the master is running Redis 6.2 or newer, no write is lost.")
     static final class Failover extends SentinelCommand {
         @Mixin
         private final WatchedMaster watched = new WatchedMaster();

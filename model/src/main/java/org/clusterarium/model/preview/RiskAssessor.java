@@ -185,6 +185,7 @@ final class RiskAssessor {
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessRoom(failover.master(), failover.replica());
+                assessPause(failover);
             }
             case SentinelStep.Reset reset -> assess(reset);
             case PlanStep.Replicate replicate
@@ -196,6 +197,13 @@ final class RiskAssessor {
             }
             default -> {}
         }
+    }
+
+    /** If the version is unknown, the step reports a pause that the master refuses. */
+    private void assessPause(SentinelStep.FailOver failover) {
+        ReportedVersion.named(picture.factsOf(failover.master()).version())
+                .filter(version -> failover.mode() == FailoverMode.ORDERLY && !version.isAtLeast(6, 2))
+                .ifPresent(old -> risks.add(new Risk.WritesNotPaused(failover.master())));
     }
 
     private void assessKeys(PlanStep.Replicate replicate) {

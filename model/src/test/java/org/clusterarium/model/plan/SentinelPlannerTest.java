@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -24,6 +26,8 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SentinelPlannerTest {
     private static final String NAME = Sentinels.NAME;
@@ -47,6 +51,20 @@ class SentinelPlannerTest {
         assertThat(plan.steps())
                 .containsExactly(
                         new SentinelStep.FailOver(NAME, server(3), server(1), FailoverMode.ORDERLY, 50, true, ALL));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.0.14, true", "6.0.16, true", "6.2.0, false", "8.8.0, false"})
+    void aMasterThatCannotPauseItsWritersIsARisk(String version, boolean isRisk) {
+        ClusterPicture plain = picture(new Sentinels(3));
+        NodeFacts facts = NodeFacts.of(NodeInfo.parse("redis_version:" + version + "\r\nrole:master\r\n"), false);
+        ClusterPicture known = new ClusterPicture(
+                plain.topology(), plain.hosts(), Map.of(server(1), facts), plain.figures(), plain.watching());
+
+        Plan plan = SentinelPlanner.failOver(known, NAME, Optional.empty());
+
+        assertThat(PlanPreview.of(plan, known, MoveRates.DEFAULT).risks().contains(new Risk.WritesNotPaused(server(1))))
+                .isEqualTo(isRisk);
     }
 
     /** The Sentinels would start another failover under the other name. */

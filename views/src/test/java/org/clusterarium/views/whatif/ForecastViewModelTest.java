@@ -13,12 +13,14 @@ import java.util.function.Consumer;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.model.watch.WhatIfQuestion;
@@ -26,6 +28,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.whatif.ForecastViewModel.Answer;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
 
 class ForecastViewModelTest {
@@ -111,6 +114,30 @@ class ForecastViewModelTest {
                     true));
         }
         return new Forecast(wanted, 1_000, 1, runs);
+    }
+
+    @Test
+    void aNodeOfALabOnOneAddressKeepsItsNameAlthoughItsCopyHasAnotherAddress() {
+        forecast.ask();
+        WhatIfQuestion asked = port.asked.getFirst();
+        DeploymentSnapshot seen = asked.moment();
+        ClusterNode master = seen.topology().nodes().getFirst();
+        List<HostStatus> hosts = seen.hosts().stream()
+                .map(host -> new HostStatus(
+                        host.host(), host.state(), 0, host.nodes(), Optional.of(List.of(master.address()))))
+                .toList();
+        DeploymentSnapshot shared =
+                new DeploymentSnapshot(0, seen.topology(), hosts, seen.nodes(), seen.health(), seen.probe());
+        ForecastRun.Outage ofCopy = new ForecastRun.Outage(
+                NodeAddress.of("127.0.0.99", master.address().port()), 6_000_000);
+        ForecastRun run =
+                new ForecastRun(1, List.of(ofCopy), OptionalLong.of(1), OptionalLong.of(2), OptionalLong.of(0), true);
+        WhatIfQuestion question = new WhatIfQuestion(
+                asked.about(), shared, asked.lost(), asked.variant(), false, false, Optional.empty());
+
+        assertThat(forecast.details(new Answer(question, new Forecast(1, 1_000, 1, List.of(run)), "", "")))
+                .anyMatch(line ->
+                        line.startsWith("Keys of " + NodeNames.of(shared).of(master.id()) + ":"));
     }
 
     @Test

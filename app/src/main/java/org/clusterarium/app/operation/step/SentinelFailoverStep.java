@@ -9,6 +9,7 @@ import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
@@ -51,6 +52,7 @@ final class SentinelFailoverStep extends NodeStep {
     private boolean isHolding;
     private boolean cannotCoordinate;
     private long heldSince;
+    private List<Verification> doubts = List.of();
     /** The Sentinel that took the order. */
     private NodeAddress leader;
     /** When the master's clients were first seen to wait for the ordered failover. */
@@ -82,6 +84,11 @@ final class SentinelFailoverStep extends NodeStep {
         } else {
             askAll(questions, this::look);
         }
+    }
+
+    @Override
+    public List<Verification> verifications() {
+        return doubts;
     }
 
     private void look(List<NodeReply> replies) {
@@ -178,7 +185,12 @@ final class SentinelFailoverStep extends NodeStep {
             hold();
         } else if (ofReplica.replicationOffset() >= ofMaster.get().replicationOffset()) {
             // the pause begins anew, so that it cannot end before the failover is done or called off
-            ask(master, PAUSE, reply -> tell(0));
+            ask(master, PAUSE, reply -> {
+                doubts = reply.isOk()
+                        ? List.of()
+                        : List.of(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, master));
+                tell(0);
+            });
         } else if (seconds() - heldSince > CATCH_UP_SECONDS) {
             end(why(PlanObstacle.NOT_CAUGHT_UP, step.replica()));
         } else {
@@ -208,7 +220,7 @@ final class SentinelFailoverStep extends NodeStep {
         });
     }
 
-    /** Servers before 6.2 do not know how to let only writers wait, and go on as they are. */
+    /** Servers before 6.2 cannot pause only writers. The preview has named that risk, and the result is not verified. */
     private void hold() {
         isHolding = true;
         heldSince = seconds();
