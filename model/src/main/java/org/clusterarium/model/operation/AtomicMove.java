@@ -95,21 +95,31 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     }
 
     /**
-     * The newest task that moves some of these slots to this target.
-     *
-     * <p>One common slot is enough: an operation that goes on after a crash may divide its slots in another way.
+     * The newest task of exactly these slots to this target.
      *
      * @param tasks as {@link #node()} tells of them
      * @param except names of tasks that are known to be others
      */
     public Optional<ServerTask> find(List<ServerTask> tasks, Set<String> except) {
         return tasks.stream()
-                .filter(task -> !task.slots().and(move.slots()).isEmpty()
-                        && task.leaves() != isPulled()
-                        && (task.target().isEmpty()
-                                || task.target().equals(move.target().value()))
-                        && !except.contains(task.name()))
+                .filter(task ->
+                        task.slots().equals(move.slots()) && hasThisTarget(task) && !except.contains(task.name()))
                 .findFirst();
+    }
+
+    /** A task that is moving some of these slots to this target now. An operation that goes on after a crash may divide its slots in another way. */
+    public Optional<ServerTask> findRunning(List<ServerTask> tasks) {
+        return tasks.stream()
+                .filter(task -> !task.state().isOver()
+                        && hasThisTarget(task)
+                        && !task.slots().and(move.slots()).isEmpty())
+                .findFirst();
+    }
+
+    private boolean hasThisTarget(ServerTask task) {
+        return task.leaves() != isPulled()
+                && (task.target().isEmpty()
+                        || task.target().equals(move.target().value()));
     }
 
     /** Whether what the server said may be otherwise in a moment. */

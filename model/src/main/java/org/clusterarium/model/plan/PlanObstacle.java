@@ -204,7 +204,8 @@ public enum PlanObstacle {
     TARGET_FILLS(
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
     SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),
-    WRITES_NOT_PAUSED("{0} cannot pause its writers for the failover, so acknowledged writes can be lost"),
+    WRITES_NOT_PAUSED(
+            "{0} cannot pause its writers for the failover, which needs Redis 6.2. Acknowledged writes can be lost"),
     SETTING_STOPS_CLIENTS("With this {0}, clients could no longer write to these nodes: {1}"),
     AOF_UNWRITTEN(
             "node {0} could not write its append-only file, so its configuration file was not changed. Make room on its disk, or set appendonly to no again"),

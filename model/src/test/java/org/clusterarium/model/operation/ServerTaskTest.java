@@ -52,6 +52,19 @@ class ServerTaskTest {
     }
 
     @Test
+    void aRunningTaskIsFoundByAnyOfItsSlots() {
+        List<ServerTask> tasks = ServerTask.list(new NodeReply.Sequence(
+                List.of(pushed("t2", "EXPORT", "failed", ""), pushed("t1", "EXPORT", "replicating", ""))));
+        assertThat(push(0, 3).findRunning(tasks)).map(ServerTask::name).contains("t1");
+        assertThat(push(30, 40).findRunning(tasks)).isEmpty();
+    }
+
+    private static AtomicMove push(int first, int last) {
+        return new AtomicMove(
+                MoveDriver.MIGRATESLOTS, new SlotMove(id(0), id(1), SlotSet.of(new SlotRange(first, last))));
+    }
+
+    @Test
     void cancellingAtASourceOfValkeyMayEndWhatOthersBegan() {
         List<ServerTask> two = ServerTask.list(new NodeReply.Sequence(
                 List.of(pushed("t2", "EXPORT", "replicating", ""), pushed("t1", "EXPORT", "snapshotting", ""))));

@@ -155,8 +155,7 @@ final class AtomicSlotMigrationStep extends NodeStep {
     }
 
     private void findOrStart(List<ServerTask> tasks) {
-        Optional<ServerTask> running =
-                move.find(tasks, Set.of()).filter(one -> !one.state().isOver());
+        Optional<ServerTask> running = move.findRunning(tasks);
         if (running.isPresent()) {
             task = running.get().name();
             follow();
