@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.testfx.api.FxRobot;
+import org.testfx.util.WaitForAsyncUtils;
 
 /** The window as it is built for a Mac. On other systems JavaFX draws the menu bar inside the window. */
 @Tag("slow")
@@ -36,6 +37,8 @@ class MacWindowTest {
 
     @BeforeEach
     void open() {
+        // TestFX would report here what other tests have thrown on the JavaFX thread
+        WaitForAsyncUtils.clearExceptions();
         System.setProperty(Keys.MAC_PROPERTY, "true");
         view = FxStage.onFx(() -> {
             window.watch(new SampleDeployment(SampleDeployment.START + 1_000_000));
@@ -43,6 +46,9 @@ class MacWindowTest {
         });
         stage = FxStage.show(view, Theme.DARK, 1440, 900);
         FxStage.onFx(() -> {
+            // the headless screen does not clip. After full screen, a late frame fits only into its corner
+            stage.setX(0);
+            stage.setY(0);
             window.program()
                     .set(Optional.of(
                             new ProgramActions(List.of("clusterarium 1.2"), () -> {}, quits::incrementAndGet)));
