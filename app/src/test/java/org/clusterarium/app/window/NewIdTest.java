@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,12 @@ class NewIdTest {
             assertThat(careless.questions()).singleElement().asString().contains(lost);
             assertThat(commands.said()).contains(lost + " came back with a new id", "cluster add-node --replica");
 
+            Eventually.isTrue(
+                    "the others have seen the new id at that address",
+                    () -> IntStream.of(0, 1, 2, 4, 5)
+                            .allMatch(node -> cluster.send(node, "CLUSTER", "NODES")
+                                    .exact()
+                                    .contains("noaddr")));
             assertThat(commands.execute("cluster", "add-node", lost, seed, "--replica", "--yes"))
                     .as(commands.said())
                     .isZero();

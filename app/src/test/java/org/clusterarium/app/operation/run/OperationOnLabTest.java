@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -111,7 +114,7 @@ class OperationOnLabTest {
                 done(lab.inject(new Fault.KillNode(read.id())));
                 throw new IOException("Connection refused");
             }
-            return 0;
+            return writeEmptyRdb(sink);
         };
         try (SimulatedSession session = SimulatedSession.start(six, place -> work(place, data, saved))) {
             VirtualLab lab = done(session.lab());
@@ -142,7 +145,7 @@ class OperationOnLabTest {
                                     .send(
                                             source.address(),
                                             NodeCommand.of("CLUSTER", "SETSLOT", "0", "MIGRATING", target)));
-                            return 0;
+                            return writeEmptyRdb(sink);
                         },
                         saved))) {
             VirtualLab lab = done(session.lab());
@@ -160,6 +163,13 @@ class OperationOnLabTest {
                     .hasValueSatisfying(why -> assertThat(why.what()).isEqualTo(PlanObstacle.BACKUP_TORN));
             assertThat(saved.resolve("nodes.json")).doesNotExist();
         }
+    }
+
+    /** A backup reads its files back. The eight zeros mean that the file has no checksum. */
+    private static long writeEmptyRdb(OutputStream sink) throws IOException {
+        byte[] file = Arrays.copyOf("REDIS0009\u00ff".getBytes(StandardCharsets.ISO_8859_1), 18);
+        sink.write(file);
+        return file.length;
     }
 
     private static NodeAddress joinAndLeave(Deployment shown) {
