@@ -219,7 +219,13 @@ public final class OperationRunner {
         if (!(planned instanceof PlanStep.MoveSlots)) {
             readBacks.put(
                     number,
-                    new ReadBack(new ServerReader(context.gateway(), context.routes()), context.now(), planned));
+                    new ReadBack(
+                            new ServerReader(
+                                    context.gateway(),
+                                    context.routes(),
+                                    context.servers().time()),
+                            context.now(),
+                            planned));
         }
         step.begin();
         running.put(number, step);

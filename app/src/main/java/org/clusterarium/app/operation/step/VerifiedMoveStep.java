@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.verify.FormatProbe;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ServerReader;
@@ -39,7 +40,8 @@ final class VerifiedMoveStep extends NodeStep {
     VerifiedMoveStep(StepContext context, PlanStep.MoveSlots step) {
         super(context);
         move = step.move();
-        reader = new ServerReader(context.gateway(), context.routes());
+        // the checks wait in a thread of their own
+        reader = new ServerReader(context.gateway(), context.routes(), StepTime.REAL);
     }
 
     private Step part(SlotSet slots) {

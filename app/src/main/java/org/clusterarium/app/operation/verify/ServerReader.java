@@ -3,8 +3,13 @@ package org.clusterarium.app.operation.verify;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import org.clusterarium.app.operation.NodeRoutes;
+import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -24,8 +29,9 @@ import org.clusterarium.model.topology.NodeId;
  * Asks the servers of an operation for the results of its steps. Every method blocks.
  *
  * @param routes where the nodes are
+ * @param time in which it waits. In a simulation, no reply comes unless the waiting thread lets time pass
  */
-public record ServerReader(ClusterGateway gateway, NodeRoutes routes) {
+public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime time) {
     /** Commands in one piece, fewer than the gateway holds. */
     private static final int PIPELINE = 500;
 
@@ -49,12 +55,25 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes) {
         List<NodeReply> replies = new ArrayList<>();
         for (int from = 0; from < commands.size(); from += PIPELINE) {
             List<NodeCommand> part = commands.subList(from, Math.min(commands.size(), from + PIPELINE));
-            replies.addAll(gateway.sendAll(server, database, part)
-                    .exceptionally(lost -> Collections.nCopies(part.size(), NodeReply.Unreachable.CLOSED))
-                    .toCompletableFuture()
-                    .join());
+            replies.addAll(await(gateway.sendAll(server, database, part).toCompletableFuture())
+                    .orElseGet(() -> Collections.nCopies(part.size(), NodeReply.Unreachable.CLOSED)));
         }
         return replies;
+    }
+
+    /** Empty if the connection is lost, or the thread is interrupted. */
+    private Optional<List<NodeReply>> await(CompletableFuture<List<NodeReply>> replies) {
+        BlockingQueue<Runnable> arrival = new LinkedBlockingQueue<>();
+        var unused = replies.handle((result, lost) -> arrival.add(() -> {}));
+        try {
+            while (!replies.isDone()) {
+                time.next(arrival).run();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+        return replies.isCompletedExceptionally() ? Optional.empty() : Optional.of(replies.join());
     }
 
     /** @throws NoAnswer if a reply is an error or missing */
