@@ -1,5 +1,6 @@
 package org.clusterarium.app.console;
 
+import org.clusterarium.model.preview.RiskCheck;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,9 @@ final class PlanReport {
                                     .map(load -> "; " + load)
                                     .orElse("")));
             preview.risks().forEach(risk -> console.println(mark(risk) + " " + words.risk(risk)));
+            if (!plan.isEmpty()) {
+                console.println(words.examined(preview));
+            }
             planned.notes().forEach(note -> console.println("[NOTE] " + note));
         });
     }
@@ -175,6 +179,8 @@ final class PlanReport {
                 preview.risks().stream()
                         .map(risk -> new Warning(risk.level(), WireNames.of(risk), words.risk(risk)))
                         .toList(),
+                preview.checks(true),
+                preview.checks(false),
                 notes);
     }
 
@@ -209,6 +215,8 @@ final class PlanReport {
             OptionalLong bytes,
             List<Node> nodes,
             List<Warning> risks,
+            List<RiskCheck> examined,
+            List<RiskCheck> notExamined,
             List<String> notes) {}
 
     record Node(NodeId id, Optional<State> before, Optional<State> after) {}

@@ -60,7 +60,7 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                 .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         return PlanPreview.of(plan, found.in(survey.picture()), rates, byServers)
-                .with(found.risks());
+                .with(found);
     }
 
     /** The deployment before the plan. */

@@ -1,5 +1,6 @@
 package org.clusterarium.model.migration;
 
+import org.clusterarium.model.topology.HashTags;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.clusterarium.model.topology.HashSlot;
@@ -9,22 +10,8 @@ public final class PositionKeys {
     public static final String PREFIX = "clusterarium:migration:";
 
     private static final byte[] PREFIX_BYTES = PREFIX.getBytes(StandardCharsets.US_ASCII);
-    private static final int[] TAGS = tags();
 
     private PositionKeys() {}
-
-    private static int[] tags() {
-        int[] tags = new int[HashSlot.COUNT];
-        int missing = HashSlot.COUNT;
-        for (int tag = 1; missing > 0; tag++) {
-            int slot = HashSlot.of(Integer.toString(tag).getBytes(StandardCharsets.US_ASCII));
-            if (tags[slot] == 0) {
-                tags[slot] = tag;
-                missing--;
-            }
-        }
-        return tags;
-    }
 
     /** How many there are. Without a cluster on either side, that of slot 0 stands for all keys. */
     public static int count(Layout one, Layout other) {
@@ -33,7 +20,7 @@ public final class PositionKeys {
 
     /** @param slot from 0 to 16383 */
     public static Key of(int slot) {
-        return new Key(0, PREFIX + "{" + TAGS[slot] + "}");
+        return new Key(0, PREFIX + HashTags.of(slot));
     }
 
     /** These keys are never copied or compared. */

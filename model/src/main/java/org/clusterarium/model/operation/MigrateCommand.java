@@ -25,7 +25,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     public static final NodeReply WITHHELD = new NodeReply.Failure("WITHHELD the target is silent");
 
     /** What MIGRATE puts before an error that comes from the target ({@code cluster.c}, migrateCommand). */
-    private static final String FROM_TARGET = "ERR Target instance replied with error: ";
+    static final String FROM_TARGET = "ERR Target instance replied with error: ";
 
     /**
      * The command for some keys.

@@ -97,7 +97,8 @@ public final class OperationState {
                 && reason(step)
                         .filter(reason -> reason.what() == PlanObstacle.SENTINEL_REFUSES
                                 || reason.what() == PlanObstacle.KEYS_ONLY_THERE
-                                || reason.what() == PlanObstacle.PROBE_REFUSED)
+                                || reason.what() == PlanObstacle.PROBE_REFUSED
+                                || reason.what() == PlanObstacle.TRIAL_UNDONE && reason.all().noneMatch(harm -> harm.what() == PlanObstacle.TRIAL_EVICTS))
                         .isPresent();
     }
 

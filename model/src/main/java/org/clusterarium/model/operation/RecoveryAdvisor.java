@@ -225,12 +225,14 @@ public final class RecoveryAdvisor {
         }
     }
 
-    /** Whether the target is full, refuses writes, or cannot read the keys. Then what is half moved cannot be completed before it goes back. */
+    /** Whether a server has refused keys, for whatever reason. Then what is half moved cannot be completed before it goes back. */
     private boolean takesNoKeys(OperationStep step) {
         return state.reason(step.number())
-                .filter(reason -> Remedy.of(reason) == Remedy.MORE_MEMORY
-                        || Remedy.of(reason) == Remedy.WRITES
-                        || reason.text().contains("DUMP payload version"))
+                .filter(reason -> switch (Remedy.of(reason)) {
+                    case MORE_MEMORY, WRITES, REPLACE_OR_REMOVE -> true;
+                    case CREDENTIALS, NONE -> reason.text().contains(MigrateCommand.FROM_TARGET) || reason.text().contains("DUMP payload version");
+                    case NODE, CLUSTER -> false;
+                })
                 .isPresent();
     }
 

@@ -98,6 +98,7 @@ public final class SlotMigration {
 
     private Optional<NodeReply> trouble = Optional.empty();
     private int batch;
+    private final LeavingKeys leaving = new LeavingKeys();
     private @Nullable Reason failure;
 
     SlotMigration(int slot, Nodes ends, SlotSituation situation, MoveOptions options) {
@@ -305,7 +306,7 @@ public final class SlotMigration {
                 listed = answer.texts();
                 phase = listed.isEmpty() ? Phase.OPEN_SOURCE : Phase.DROP_COPIES;
             }
-            case DROP_COPIES -> phase = Phase.LIST_COPIES;
+            case DROP_COPIES -> listAgain(Phase.LIST_COPIES, target);
             case OPEN_SOURCE -> {
                 isImporting = true;
                 phase = Phase.LIST;
@@ -314,12 +315,23 @@ public final class SlotMigration {
             case LIST -> phase = listed.isEmpty() ? Phase.TELL_TARGET : Phase.MIGRATE;
             case MIGRATE -> {
                 movedKeys += batch;
+                if (batch == listed.size()) {
+                    listAgain(Phase.LIST, source);
+                }
                 listed = listed.subList(batch, listed.size());
-                phase = listed.isEmpty() ? Phase.LIST : Phase.MIGRATE;
             }
             case TELL_TARGET -> phase = Phase.TELL_SOURCE;
             case TELL_SOURCE -> phase = others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
             case TELL_OTHERS, DONE, FAILED -> throw new IllegalStateException("No answer is awaited: " + phase);
+        }
+    }
+
+    /** All listed keys should have left the node. */
+    private void listAgain(Phase next, NodeId node) {
+        leaving.confirmed(listed);
+        phase = next;
+        if (leaving.stay()) {
+            fail(Reason.of(PlanObstacle.NOT_CHANGED, node));
         }
     }
 

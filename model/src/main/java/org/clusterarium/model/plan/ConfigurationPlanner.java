@@ -1,5 +1,9 @@
 package org.clusterarium.model.plan;
 
+import org.clusterarium.model.topology.ClusterNode;
+import java.util.Map;
+import java.util.List;
+import java.util.Comparator;
 import java.util.SortedMap;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
@@ -11,7 +15,7 @@ public final class ConfigurationPlanner {
     private ConfigurationPlanner() {}
 
     /**
-     * The plan has no steps if all nodes have the value already.
+     * The fullest master gets the value first, as a trial. The plan has no steps if all nodes have the value already.
      *
      * @param before the value that each of the nodes has now
      * @throws RefusedException if the option is a secret, which would stand in plans and journals
@@ -19,12 +23,25 @@ public final class ConfigurationPlanner {
     public static Plan plan(ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
         requireNoSecret(option);
         PlanBuilder plan = PlanBuilder.of(PlanKind.CONFIGURE, picture);
-        before.forEach((node, now) -> {
-            if (!now.equals(value)) {
-                plan.add(new PlanStep.Configure(node, option, value, now));
-            }
-        });
+        List<Map.Entry<NodeId, String>> changing = before.entrySet().stream()
+                .filter(node -> !node.getValue().equals(value))
+                .sorted(Map.Entry.comparingByKey(fullestMasterFirst(picture)))
+                .toList();
+        changing.forEach(node -> plan.add(new PlanStep.Configure(node.getKey(), option, value, node.getValue(), node.equals(changing.getFirst()))));
         return plan.build();
+    }
+
+    private static Comparator<NodeId> fullestMasterFirst(ClusterPicture picture) {
+        return Comparator.comparing((NodeId id) -> picture.topology().node(id).filter(ClusterNode::isMaster).isEmpty())
+                .thenComparing(id -> -picture.factsOf(id).usedMemoryBytes());
+    }
+
+    /** The same plan for a value whose harm the user must accept beforehand. A trial would only undo it. */
+    public static Plan withoutTrial(Plan plan) {
+        List<PlanStep> steps = plan.steps().stream()
+                .map(step -> step instanceof PlanStep.Configure set ? new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before()) : step)
+                .toList();
+        return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
     /** @throws RefusedException as {@link #plan}, for those who would first ask for the value */

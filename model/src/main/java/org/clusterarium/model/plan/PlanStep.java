@@ -274,9 +274,14 @@ public sealed interface PlanStep {
      * CONFIG SET, then CONFIG REWRITE where the server has a file.
      *
      * @param before the value that it has now, for the way back
+     * @param isTrial whether the node is watched for a moment, and gets its old value back if its health gets worse
      */
     @WireName("Configure")
-    record Configure(NodeId node, String parameter, String value, String before) implements PlanStep {
+    record Configure(NodeId node, String parameter, String value, String before, boolean isTrial) implements PlanStep {
+        public Configure(NodeId node, String parameter, String value, String before) {
+            this(node, parameter, value, before, false);
+        }
+
         /** @throws RefusedException for a secret: plans are files, and may come from others */
         public Configure {
             ConfigurationPlanner.requireNoSecret(parameter);

@@ -1,5 +1,6 @@
 package org.clusterarium.model.preview;
 
+import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param movedBytes empty if bytes were not measured
  * @param millis estimate of the moves on idle servers, with disjoint pairs of nodes beside each other; {@link #time()} is for people
  * @param isMeasured whether the estimate follows from a move that was seen on these servers
+ * @param checks those that apply to the plan, each with whether it had the facts that it needs
  * @param keysSeen whether the risks include what only a look at the keys can tell; also if no keys move
  */
 public record PlanPreview(
@@ -42,11 +44,18 @@ public record PlanPreview(
         long millis,
         boolean isMeasured,
         List<Risk> risks,
+        Map<RiskCheck, Boolean> checks,
         boolean keysSeen) {
     public PlanPreview {
         moves = List.copyOf(moves);
         nodes = List.copyOf(nodes);
         risks = List.copyOf(risks);
+        checks = Map.copyOf(checks);
+    }
+
+    /** The checks that have examined the plan, or those that lacked facts. */
+    public List<RiskCheck> checks(boolean hadFacts) {
+        return checks.keySet().stream().filter(check -> checks.get(check).equals(hadFacts)).sorted().toList();
     }
 
     /** How long the moves take. */
@@ -77,6 +86,7 @@ public record PlanPreview(
                     rates.millis(move.slots().size(), travelling, bytes.orElseGet(() -> estimatedBytes(picture, move)));
             moves.add(new MovePreview(move, keys, bytes, millis));
         }
+        RiskAssessor assessed = RiskAssessor.assess(plan, picture, after);
         return new PlanPreview(
                 moves,
                 new ChangedNodes(picture, after, plan.moves()).all(),
@@ -84,7 +94,8 @@ public record PlanPreview(
                 sum(picture, Measure.BYTES, plan.movedSlots()),
                 Math.max(longest(moves), Math.round(limitedKeys * 1_000 / rates.allKeysPerSecond())),
                 rates.isMeasured(),
-                RiskAssessor.assess(plan, picture, after),
+                assessed.risks(),
+                assessed.checks(),
                 plan.moves().isEmpty());
     }
 
@@ -108,9 +119,10 @@ public record PlanPreview(
     /**
      * The same with what a look at the keys themselves has found.
      *
-     * @param found big keys among them: of their slots it is known then why they are heavy
+     * @param contents may name big keys: of their slots it is known then why they are heavy
      */
-    public PlanPreview with(List<Risk> found) {
+    public PlanPreview with(MoveContents contents) {
+        List<Risk> found = contents.risks();
         Set<Integer> explained = found.stream()
                 .flatMap(risk -> risk instanceof Risk.BigKey big ? Stream.of(big.slot()) : Stream.empty())
                 .collect(Collectors.toSet());
@@ -137,7 +149,18 @@ public record PlanPreview(
                 millis + waiting + (isNews ? longestOfOneNode(big) : 0),
                 isMeasured,
                 all,
+                checksWith(contents),
                 true);
+    }
+
+    /** The look at the slots also asks both ends for their formats. */
+    private Map<RiskCheck, Boolean> checksWith(MoveContents contents) {
+        Map<RiskCheck, Boolean> all = new HashMap<>(checks);
+        if (!moves.isEmpty()) {
+            all.put(RiskCheck.FORMATS, contents.figures().keys().isPresent());
+            all.put(RiskCheck.KEY_SIZES, contents.figures().bytes().isPresent());
+        }
+        return all;
     }
 
     private static long longestOfOneNode(List<Risk.BigKey> keys) {

@@ -1,5 +1,6 @@
 package org.clusterarium.model.preview;
 
+import java.util.EnumMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +51,7 @@ final class RiskAssessor {
     private final ClusterPicture picture;
     private final ClusterTopology after;
     private final List<Risk> risks = new ArrayList<>();
+    private final Map<RiskCheck, Boolean> checks = new EnumMap<>(RiskCheck.class);
 
     private RiskAssessor(Plan plan, ClusterPicture picture, ClusterTopology after) {
         this.plan = plan;
@@ -57,7 +59,7 @@ final class RiskAssessor {
         this.after = after;
     }
 
-    static List<Risk> assess(Plan plan, ClusterPicture picture, ClusterTopology after) {
+    static RiskAssessor assess(Plan plan, ClusterPicture picture, ClusterTopology after) {
         RiskAssessor assessor = new RiskAssessor(plan, picture, after);
         assessor.assessPlacement();
         assessor.assessCoverage();
@@ -65,6 +67,7 @@ final class RiskAssessor {
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
+        assessor.ran(RiskCheck.REQUIRED_REPLICAS, picture.topology().masters().stream().map(ClusterNode::id).toArray(NodeId[]::new));
         assessor.risks.addAll(SettingRisks.risks(plan, picture));
 
         plan.steps().forEach(assessor::assessStep);
@@ -72,8 +75,27 @@ final class RiskAssessor {
                 // a forgotten node is reset, too: one risk for both
                 .filter(step -> !(step instanceof PlanStep.Reset reset && isForgotten(plan, reset.node())))
                 .forEach(step -> assessor.risks.add(new Risk.Irreversible(step)));
+        assessor.ran(RiskCheck.UNDO);
         assessor.risks.sort(Comparator.comparing(Risk::level));
-        return assessor.risks;
+        return assessor;
+    }
+
+    List<Risk> risks() {
+        return risks;
+    }
+
+    /** The checks that apply to the plan, each with whether it had all its facts. */
+    Map<RiskCheck, Boolean> checks() {
+        return checks;
+    }
+
+    /** @param nodes whose facts the check needs. A newcomer is empty, and has none */
+    private void ran(RiskCheck check, NodeId... nodes) {
+        ran(check, Stream.of(nodes).allMatch(node -> picture.facts().containsKey(node) || picture.topology().node(node).isEmpty()));
+    }
+
+    private void ran(RiskCheck check, boolean hadFacts) {
+        checks.merge(check, hadFacts, Boolean::logicalAnd);
     }
 
     private static boolean isForgotten(Plan plan, NodeId node) {
@@ -95,6 +117,7 @@ final class RiskAssessor {
         PlacementCheck.check(after, node -> host(hosts, node)).stream()
                 .filter(finding -> !before.contains(ofShard(finding)))
                 .forEach(finding -> risks.add(new Risk.Placement(finding)));
+        ran(RiskCheck.PLACEMENT);
     }
 
     /** The finding as one about a shard: a failover within it is no news. */
@@ -118,6 +141,9 @@ final class RiskAssessor {
     }
 
     private void assessCoverage() {
+        if (after.has(Capability.SLOTS)) {
+            ran(RiskCheck.SLOT_OWNERS);
+        }
         SlotSet lost = picture.topology().assignedSlots().minus(after.assignedSlots());
         if (!lost.isEmpty()) {
             risks.add(new Risk.Uncovered(lost));
@@ -146,6 +172,10 @@ final class RiskAssessor {
                     .orElseGet(() -> PlanPreview.estimatedBytes(picture, move));
             incoming.merge(move.target(), bytes, Long::sum);
             incoming.merge(move.source(), -bytes, Long::sum);
+            ran(RiskCheck.MEMORY, move.source(), move.target());
+            // only a look at the slots themselves tells
+            ran(RiskCheck.FORMATS, false);
+            ran(RiskCheck.KEY_SIZES, false);
         }
         incoming.forEach((node, bytes) -> {
             NodeFacts facts = picture.factsOf(node);
@@ -188,6 +218,7 @@ final class RiskAssessor {
                 assessPause(failover);
             }
             case SentinelStep.Reset reset -> assess(reset);
+            case PlanStep.Configure set when plan.kind() == PlanKind.CONFIGURE -> ran(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
             case PlanStep.Replicate replicate
             when plan.kind() != PlanKind.CREATE && plan.kind() != PlanKind.MAINTENANCE -> {
                 long bytes = picture.factsOf(replicate.master()).usedMemoryBytes();
@@ -231,6 +262,7 @@ final class RiskAssessor {
         assessRoom(failover.master(), failover.replica());
         NodeFacts master = picture.facts().get(failover.master());
         NodeFacts replica = picture.facts().get(failover.replica());
+        ran(RiskCheck.LAG, failover.master(), failover.replica());
         // in a later step the two may have changed places: how far they are apart then is unknown
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
@@ -247,6 +279,7 @@ final class RiskAssessor {
     private void assessRoom(NodeId master, NodeId heir) {
         NodeFacts full = picture.factsOf(master);
         NodeFacts own = picture.factsOf(heir);
+        ran(RiskCheck.MEMORY, master, heir);
         Risk risk = new Risk.Memory(heir, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
         if (own.isTooSmallFor(full) && !risks.contains(risk)) {
             risks.add(risk);
@@ -277,6 +310,7 @@ final class RiskAssessor {
     private void assessVersions(NodeId node, NodeId master) {
         String own = picture.factsOf(node).version();
         String ofMaster = picture.factsOf(master).version();
+        ran(RiskCheck.FORMATS, !own.isEmpty() && !ofMaster.isEmpty());
         Risk risk = new Risk.CannotFollow(node, ReportedVersion.words(own), master, ReportedVersion.words(ofMaster));
         boolean isUpgraded = plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.VerifyRestart verify

@@ -47,6 +47,11 @@ final class SettingRisks {
                 .toList();
     }
 
+    /** Whether the program knows what this value does to the node. */
+    static boolean examines(PlanStep.Configure step, Plan plan, ClusterPicture picture) {
+        return !new SettingRisks(plan, picture).effect(step).equals(Optional.of(SettingEffect.NOT_EXAMINED));
+    }
+
     /** A repair chooses its own values, so only those of the user are judged. */
     private Stream<PlanStep.Configure> steps() {
         return plan.steps().stream()

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.model.plan.Clusters.id;
 
+import org.clusterarium.model.plan.PlanStep;
+import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,8 +87,30 @@ class SettingRisksTest {
         ClusterPicture picture = picture(version, maxMemory);
         Plan plan = ConfigurationPlanner.plan(picture, option, value, new TreeMap<>(Map.of(id(node), before)));
 
-        assertThat(RiskAssessor.assess(plan, picture, CLUSTER))
+        assertThat(RiskAssessor.assess(plan, picture, CLUSTER).risks())
                 .isEqualTo(effect == null ? List.of() : List.of(new Risk.Setting(effect, option, List.of(id(node)))));
+    }
+
+    @Test
+    void aPreviewNamesOnlyTheChecksThatRanAndHadTheirFacts() {
+        ClusterPicture told = picture("8.8.0", 0);
+        Plan memory = ConfigurationPlanner.plan(told, "maxmemory", "1gb", new TreeMap<>(Map.of(id(0), "0")));
+        Plan unknown = ConfigurationPlanner.plan(told, "hz", "20", new TreeMap<>(Map.of(id(0), "10")));
+
+        assertThat(PlanPreview.of(memory, told, MoveRates.DEFAULT).checks(true))
+                .contains(RiskCheck.SETTINGS, RiskCheck.REQUIRED_REPLICAS)
+                .doesNotContain(RiskCheck.LAG, RiskCheck.FORMATS);
+        assertThat(PlanPreview.of(unknown, told, MoveRates.DEFAULT).checks(false)).containsExactly(RiskCheck.SETTINGS);
+        assertThat(PlanPreview.of(memory, ClusterPicture.of(CLUSTER), MoveRates.DEFAULT).checks(false))
+                .containsExactly(RiskCheck.REQUIRED_REPLICAS, RiskCheck.SETTINGS);
+    }
+
+    @Test
+    void aValueGoesToAMasterFirst() {
+        Plan plan = ConfigurationPlanner.plan(picture("8.8.0", 0), "hz", "20", new TreeMap<>(Map.of(id(3), "10", id(1), "10", id(2), "10")));
+
+        assertThat(plan.steps()).map(step -> ((PlanStep.Configure) step).isTrial()).containsExactly(true, false, false);
+        assertThat(CLUSTER.node(((PlanStep.Configure) plan.steps().getFirst()).node()).orElseThrow().isMaster()).isTrue();
     }
 
     @ParameterizedTest

@@ -1,10 +1,11 @@
 package org.clusterarium.simulator.lab;
 
+import org.jspecify.annotations.Nullable;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.clusterarium.embeddednode.driver.NodeTap.BusEnd;
@@ -41,8 +42,7 @@ final class BusRecorder {
     }
 
     private final RecordedTimeline timeline;
-    /** Who uses an address: bus ports, and the ephemeral ports of outbound connections. */
-    private final Map<InetSocketAddress, NodeId> owners = new HashMap<>();
+    private final Map<InetSocketAddress, NodeId> listeners = new HashMap<>();
 
     private final Map<Flow, FlowState> flows = new HashMap<>();
 
@@ -52,16 +52,15 @@ final class BusRecorder {
 
     /** Tells whose bus port this is. */
     synchronized void listens(InetSocketAddress busAddress, NodeId node) {
-        owners.put(busAddress, node);
+        listeners.put(busAddress, node);
     }
 
     synchronized void sent(NodeId from, BusEnd end, BusMessage message, long unixMicros) {
-        owners.putIfAbsent(end.local(), from);
-        NodeId to = owners.get(end.remote());
+        FlowState flow = flow(end.local(), end.remote(), from);
+        NodeId to = sender(end.remote(), end.local());
         if (to == null) {
             return;
         }
-        FlowState flow = flow(end.local(), end.remote(), from);
         Long arrived = flow.early.poll();
         BusTraffic traffic = new BusTraffic(
                 unixMicros,
@@ -83,8 +82,8 @@ final class BusRecorder {
     }
 
     synchronized void received(NodeId by, BusEnd end, long unixMicros) {
-        owners.putIfAbsent(end.local(), by);
-        NodeId sender = owners.get(end.remote());
+        flow(end.local(), end.remote(), by);
+        NodeId sender = sender(end.remote(), end.local());
         if (sender == null) {
             return;
         }
@@ -99,21 +98,23 @@ final class BusRecorder {
 
     /** A node's process is gone with all its connections: what was on its way to or from it is lost. */
     synchronized void died(NodeId node) {
-        Iterator<Map.Entry<Flow, FlowState>> entries = flows.entrySet().iterator();
-        while (entries.hasNext()) {
-            Map.Entry<Flow, FlowState> entry = entries.next();
-            NodeId receiver = owners.get(entry.getKey().to());
-            if (entry.getValue().sender.equals(node) || node.equals(receiver)) {
-                entry.getValue().inFlight.forEach(timeline::lost);
-                entries.remove();
-            }
-        }
+        List<Flow> gone = flows.keySet().stream()
+                .filter(flow -> node.equals(sender(flow.from(), flow.to())) || node.equals(sender(flow.to(), flow.from())))
+                .toList();
+        gone.stream().map(flows::remove).forEach(state -> state.inFlight.forEach(timeline::lost));
+    }
+
+    /** An ephemeral port alone names no node: hosts may share an address, and the system gives one port to several connections. */
+    private @Nullable NodeId sender(InetSocketAddress from, InetSocketAddress to) {
+        FlowState known = flows.get(new Flow(from, to));
+        return known == null ? listeners.get(from) : known.sender;
     }
 
     private FlowState flow(InetSocketAddress from, InetSocketAddress to, NodeId sender) {
         if (flows.size() > MAX_FLOWS) {
             flows.values().removeIf(flow -> flow.inFlight.isEmpty() && flow.early.isEmpty());
         }
-        return flows.computeIfAbsent(new Flow(from, to), key -> new FlowState(sender));
+        return flows.compute(
+                new Flow(from, to), (key, known) -> known != null && known.sender.equals(sender) ? known : new FlowState(sender));
     }
 }

@@ -2,6 +2,7 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,10 +56,12 @@ final class DisturbedCluster implements AutoCloseable {
     /**
      * Three masters, a replica of each, and a node that is in no cluster.
      *
+     * @param kinds of the servers, in turn; the oldest first
      * @param upgrade the only operation of this cluster; empty to draw operations
      */
-    DisturbedCluster(Kind kind, int databases, Optional<Upgrade> upgrade, Path folder, long seed, Story story)
+    DisturbedCluster(List<Kind> kinds, int databases, Optional<Upgrade> upgrade, Path folder, long seed, Story story)
             throws IOException {
+        Kind kind = kinds.getFirst();
         this.upgrade = upgrade;
         this.seed = seed;
         this.databases = databases;
@@ -69,15 +72,15 @@ final class DisturbedCluster implements AutoCloseable {
                 "",
                 DIRECTIVES
                         + (databases > 1 ? "cluster-databases " + databases + "\n" : "")
-                        + (kind == Kind.REDIS_8_6 ? SLOW_SNAPSHOTS : ""));
-        servers.start(kind, kind, kind, kind, kind, kind);
+                        + (kind == Kind.REDIS_8_6 || kind == Kind.REDIS_8_8 ? SLOW_SNAPSHOTS : ""));
+        servers.start(IntStream.range(0, 6).mapToObj(i -> kinds.get(i % kinds.size())).toArray(Kind[]::new));
         servers.create(1);
         servers.startAnother(kind);
         this.program = new WarmProgram(
                 new Program(folder), question -> upgrade.orElseThrow().answer(question, servers.nodes()));
         this.spanNanos = upgrade.isPresent() ? 10_000_000_000L : 300_000_000;
         program.archive(Program.reshard(servers.node(0), servers.node(1), 100));
-        this.writer = new RememberingWriter(servers.ports(), "", KEYS, seed, databases).start();
+        this.writer = new RememberingWriter(servers.ports(), "", KEYS, seed, databases, KeyType.of(kind)).start();
     }
 
     /** One operation with its disturbance, a way out, and all that must be true afterwards. */

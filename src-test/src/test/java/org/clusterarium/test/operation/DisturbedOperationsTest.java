@@ -2,6 +2,8 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
+import java.util.Set;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Operations of all kinds, with the program, a server or connections killed, hung or cut at a random moment, then resumed, rolled back or left: no
  * acknowledged write is lost, every slot has one owner, and the next operation works. A few with the same draws run always, on one server of each
- * kind; {@code -Ddisturb.count=} asks for more, {@code -Ddisturb.seed=} for certain draws, {@code -Ddisturb.on=} for one of the {@link Setting}s,
+ * kind; {@code -Ddisturb.count=} asks for more, {@code -Ddisturb.seed=} for certain draws, {@code -Ddisturb.on=} for some of the {@link Setting}s,
  * {@code -Ddisturb.first=} for later rounds; {@code -Ddisturb.tell=true} prints each. What failed is told in {@code target/disturbed}, with the folders
  * of the servers.
  */
@@ -47,21 +49,30 @@ class DisturbedOperationsTest {
         VALKEY_9(Kind.VALKEY_9, 1),
         VALKEY_9_DATABASES(Kind.VALKEY_9, 4),
         REDIS_8_6(Kind.REDIS_8_6, 1),
-        UPGRADE_7_TO_VALKEY_9(Kind.REDIS_SERVER, 1, Optional.of(new Upgrade(Kind.VALKEY_9, "9.1"))),
-        UPGRADE_8_TO_8_6(Kind.REDIS_8, 1, Optional.of(new Upgrade(Kind.REDIS_8_6, "8.6")));
+        REDIS_8_8(Kind.REDIS_8_8, 1),
+        VALKEY_8_AND_9(List.of(Kind.VALKEY_8, Kind.VALKEY_9), 1, Optional.empty()),
+        UPGRADE_7_TO_VALKEY_9(Kind.REDIS_SERVER, new Upgrade(Kind.VALKEY_9, "9.1")),
+        UPGRADE_8_TO_8_6(Kind.REDIS_8, new Upgrade(Kind.REDIS_8_6, "8.6")),
+        UPGRADE_8_6_TO_8_8(Kind.REDIS_8_6, new Upgrade(Kind.REDIS_8_8, "8.8"));
 
-        private final Kind kind;
+        private static final Set<Setting> USUAL = EnumSet.of(REDIS_7, REDIS_8, VALKEY_9, REDIS_8_6);
+
+        private final List<Kind> kinds;
         private final int databases;
         /** A cluster can be upgraded only once, so each round starts a new one. */
         private final Optional<Upgrade> upgrade;
 
         Setting(Kind kind, int databases) {
-            this(kind, databases, Optional.empty());
+            this(List.of(kind), databases, Optional.empty());
         }
 
-        Setting(Kind kind, int databases, Optional<Upgrade> upgrade) {
+        Setting(Kind kind, Upgrade upgrade) {
+            this(List.of(kind), 1, Optional.of(upgrade));
+        }
+
+        Setting(List<Kind> kinds, int databases, Optional<Upgrade> upgrade) {
             this.upgrade = upgrade;
-            this.kind = kind;
+            this.kinds = kinds;
             this.databases = databases;
         }
     }
@@ -69,11 +80,11 @@ class DisturbedOperationsTest {
     @Test
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
-                .filter(setting -> !isUsual || setting.databases == 1 && setting.upgrade.isEmpty())
+                .filter(setting -> !isUsual || Setting.USUAL.contains(setting))
                 .filter(setting ->
-                        System.getProperty("disturb.on", setting.name()).equals(setting.name()))
+                        List.of(System.getProperty("disturb.on", setting.name()).split(",")).contains(setting.name()))
                 .toList();
-        settings.forEach(setting -> setting.kind.cli());
+        settings.forEach(setting -> setting.kinds.forEach(Kind::cli));
         List<String> failures = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(settings.size())) {
             List<Future<List<String>>> all = settings.stream()
@@ -97,7 +108,7 @@ class DisturbedOperationsTest {
             Story story = new Story();
             Path place = Files.createDirectories(folder.resolve(setting + "-" + round));
             try (DisturbedCluster cluster = new DisturbedCluster(
-                    setting.kind, setting.databases, setting.upgrade, place, seed + setting.ordinal(), story)) {
+                    setting.kinds, setting.databases, setting.upgrade, place, seed + setting.ordinal(), story)) {
                 try {
                     int last = setting.upgrade.isPresent() ? round + 1 : end;
                     while (round < last) {

@@ -2,6 +2,8 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.test.server.RespClient.ErrorReply;
+import java.util.Locale;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.test.server.ClusterClient;
 
 /**
- * Sets, deletes and appends without end, from a thread of its own, and knows what each key must hold: what was acknowledged last, or, where a
+ * Sets, deletes and adds elements without end, from a thread of its own, and knows what each key must hold: what was acknowledged last, or, where a
  * connection broke before the acknowledgement, that or the value after it. A server that is full, or wants a password, changes nothing.
  */
 final class RememberingWriter implements AutoCloseable {
@@ -27,6 +29,7 @@ final class RememberingWriter implements AutoCloseable {
     private final List<Integer> ports;
     private final String password;
     private final int databases;
+    private final List<KeyType> types;
     private final List<String> names = new ArrayList<>();
     /** What each key may hold; the empty text stands for no key. */
     private final Map<String, List<String>> known = new TreeMap<>();
@@ -36,14 +39,16 @@ final class RememberingWriter implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "remembering-writer");
     private volatile boolean stopped;
     private volatile long writes;
+    private long elements;
     private volatile Throwable failure;
 
     RememberingWriter(List<Integer> ports, String password, int keys, long seed) {
-        this(ports, password, keys, seed, 1);
+        this(ports, password, keys, seed, 1, List.of(KeyType.STRING));
     }
 
-    /** @param databases among which the keys are shared out */
-    RememberingWriter(List<Integer> ports, String password, int keys, long seed, int databases) {
+    /** The keys are shared out among the databases and the types. */
+    RememberingWriter(List<Integer> ports, String password, int keys, long seed, int databases, List<KeyType> types) {
+        this.types = types;
         this.ports = ports;
         this.password = password;
         this.databases = databases;
@@ -57,16 +62,24 @@ final class RememberingWriter implements AutoCloseable {
     RememberingWriter start() throws IOException {
         try (Clients client = new Clients()) {
             for (String name : names) {
-                known.put(name, List.of(name + "=" + "x".repeat(random.nextInt(120))));
+                known.put(name, List.of(element() + "x".repeat(random.nextInt(120))));
             }
             assertThat(client.callAll(
-                                    name -> List.of("SET", name, known.get(name).getFirst()))
+                                    name -> type(name).add(name, known.get(name).getFirst()))
                             .values())
-                    .containsOnly("OK");
+                    .doesNotContainNull().noneMatch(ErrorReply.class::isInstance);
         }
         thread.setDaemon(true);
         thread.start();
         return this;
+    }
+
+    private KeyType type(String name) {
+        return types.get(Integer.parseInt(name.substring(name.indexOf(':') + 1)) % types.size());
+    }
+
+    private String element() {
+        return String.format(Locale.ROOT, "+%09d", elements++);
     }
 
     private void run() {
@@ -92,13 +105,15 @@ final class RememberingWriter implements AutoCloseable {
         }
         int what = random.nextInt(10);
         String value = name + "#" + writes + "x".repeat(random.nextInt(120));
+        String element = element();
+        boolean adds = what < 3 || type(name) != KeyType.STRING;
         List<String> command = what == 0
                 ? List.of("DEL", name)
-                : what < 3 ? List.of("APPEND", name, "+" + writes % 10) : List.of("SET", name, value);
+                : adds ? type(name).add(name, element) : List.of("SET", name, value);
         List<String> before = known.get(name);
         List<String> after = what == 0
                 ? List.of(ABSENT)
-                : what < 3 ? before.stream().map(old -> old + command.get(2)).toList() : List.of(value);
+                : adds ? before.stream().map(old -> old + element).toList() : List.of(value);
         try {
             client.call(name, command);
             known.put(name, after);
@@ -162,12 +177,12 @@ final class RememberingWriter implements AutoCloseable {
         try (Clients client = new Clients()) {
             assertThat(failure).isNull();
             int keys = 0;
-            Map<String, Object> values = client.callAll(name -> List.of("GET", name));
+            Map<String, Object> values = client.callAll(name -> type(name).read(name));
             for (String name : names) {
-                Object value = values.get(name);
-                assertThat(known.get(name)).as(name).contains(value == null ? ABSENT : (String) value);
-                known.put(name, List.of(value == null ? ABSENT : (String) value));
-                keys += value == null ? 0 : 1;
+                String value = type(name).content(values.get(name));
+                assertThat(known.get(name)).as(name).contains(value);
+                known.put(name, List.of(value));
+                keys += value.equals(ABSENT) ? 0 : 1;
             }
             then.withStillData(keys);
         } finally {

@@ -18,6 +18,7 @@ public final class ServerProcess implements AutoCloseable {
         REDIS_SERVER(TestServer.REDIS_7),
         REDIS_8(TestServer.REDIS_8),
         REDIS_8_6(TestServer.REDIS_8_6),
+        REDIS_8_8(TestServer.REDIS_8_8),
         VALKEY_8(TestServer.VALKEY_8),
         VALKEY_9(TestServer.VALKEY_9),
         /** Administrated with the client of redis 7.0. */

@@ -31,7 +31,7 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
 
     /** With what a look at the slots that move has found. */
     StagedPlan with(MoveContents found, MoveRates rates) {
-        PlanPreview closer = PlanPreview.of(plan, found.in(picture), rates).with(found.risks());
+        PlanPreview closer = PlanPreview.of(plan, found.in(picture), rates).with(found);
         return new StagedPlan(plan, picture, closer, staleness);
     }
 

@@ -74,6 +74,10 @@ public final class PlanPreviewView extends VBox {
 
     /** The risks alone, for a place that shows the rest in its own way. */
     public Node warnings(PlanStory story) {
+        return Parts.column("plan-list", risks(story), reason(story.examined()));
+    }
+
+    private Node risks(PlanStory story) {
         if (story.warnings().isEmpty()) {
             return Parts.paragraph(texts.get(story.keysSeen() ? "noRisks" : "noRisksYet"));
         }
@@ -167,7 +171,7 @@ public final class PlanPreviewView extends VBox {
         return list;
     }
 
-    /** Why slots move, below what is moved. */
+    /** A remark in small print, such as why slots move. */
     public static Label reason(String why) {
         return Parts.paragraph(why, "muted", "small");
     }

@@ -14,6 +14,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param unchanged so many nodes were left out of these
  * @param steps in order
  * @param warnings the worst first
+ * @param examined which checks are behind the warnings, as a sentence
  * @param keysSeen whether there can be no further ones that only a look at the keys would tell
  * @param hosts on which the nodes will live, by node, where the plan decides about that: the nodes are in the order of their hosts then; else empty
  */
@@ -23,6 +24,7 @@ public record PlanStory(
         int unchanged,
         List<Step> steps,
         List<Warning> warnings,
+        String examined,
         boolean keysSeen,
         Map<NodeId, String> hosts) {
     /** A number with its unit in words. */

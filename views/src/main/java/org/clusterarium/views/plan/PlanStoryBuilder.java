@@ -90,6 +90,7 @@ public final class PlanStoryBuilder {
                                         : Optional.empty()))
                         .toList(),
                 warnings(preview.risks(), words),
+                words.examined(preview),
                 preview.keysSeen(),
                 hosts);
     }

@@ -1,5 +1,9 @@
 package org.clusterarium.views.words;
 
+import org.clusterarium.model.preview.RiskCheck;
+import org.clusterarium.model.preview.PlanPreview;
+import java.util.stream.Collectors;
+import java.util.List;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,6 +49,16 @@ public final class PlanWords {
                 language, id -> topology.node(id).map(ClusterNode::name).orElseGet(id::shortForm));
     }
 
+    /** What the preview has examined, and what it could not examine, in one or two sentences. */
+    public String examined(PlanPreview preview) {
+        List<RiskCheck> open = preview.checks(false);
+        return texts.get(open.isEmpty() ? "examined" : "examined.partly", checks(preview.checks(true)), checks(open));
+    }
+
+    private String checks(List<RiskCheck> checks) {
+        return checks.stream().map(check -> texts.get("check." + check)).collect(Collectors.joining(texts.get("comma")));
+    }
+
     /** What the step does or waits for, in one sentence without a full stop. */
     public String step(PlanStep step) {
         return texts.get("step." + WireNames.of(step) + variant(step), arguments(step));
@@ -84,6 +98,7 @@ public final class PlanWords {
             case PlanStep.Failover failover -> "." + failover.mode();
             case PlanStep.DeleteCopies copies -> copies.differing() ? ".differing" : "";
             case PlanStep.DropCopies copies -> copies.all() ? ".all" : "";
+            case PlanStep.Configure set -> set.isTrial() ? ".trial" : "";
             case PlanStep.Reset reset -> reset.hard() ? ".hard" : ".soft";
             case PlanStep.ImportKeys keys -> (keys.copy() ? ".copy" : ".move") + (keys.replace() ? ".replace" : "");
             case PlanStep.RestoreData restore -> restore.withoutModules() ? ".withoutModules" : "";

@@ -31,7 +31,7 @@ class PlanPreviewViewTest {
                 "master → replica of 127.0.0.32:7001",
                 Optional.empty(),
                 true);
-        PlanStory story = new PlanStory(List.of(), List.of(line), 0, List.of(), List.of(), true, Map.of());
+        PlanStory story = new PlanStory(List.of(), List.of(line), 0, List.of(), List.of(), "", true, Map.of());
         Region nodes = FxStage.onFx(() -> new PlanPreviewView(Locale.ENGLISH).nodes(story));
         Stage stage = FxStage.show(new StackPane(nodes), Theme.DARK, WIDTH, 120);
         FxStage.settle(stage, () -> {});

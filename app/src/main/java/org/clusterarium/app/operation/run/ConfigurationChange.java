@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.run;
 
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,6 +45,9 @@ public final class ConfigurationChange {
         if (before.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
         }
-        return ConfigurationPlanner.plan(picture, option, value, before);
+        Plan plan = ConfigurationPlanner.plan(picture, option, value, before);
+        boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
+                .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);
+        return harms ? ConfigurationPlanner.withoutTrial(plan) : plan;
     }
 }

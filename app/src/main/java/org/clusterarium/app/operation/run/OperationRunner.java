@@ -203,14 +203,20 @@ public final class OperationRunner {
                 if (todo.isPresent()) {
                     start(step.number(), todo.get());
                 } else {
-                    // the recovery has found its result in the views of the nodes
-                    verified(step.number(), Verification.passed(PlanObstacle.CHECKED_VIEWS));
+                    verified(step.number(), foundDone(step));
                     note(new OperationEvent.Done(step.number()));
                     again = true;
                 }
             }
         }
         searched = state;
+    }
+
+    /** The recovery has found the result in the views of the nodes. These tell nothing about keys. */
+    private static Verification foundDone(OperationStep step) {
+        return step.move().isPresent()
+                ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
+                : Verification.passed(PlanObstacle.CHECKED_VIEWS);
     }
 
     private void start(int number, PlanStep planned) {

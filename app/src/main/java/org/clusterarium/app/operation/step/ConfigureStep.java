@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.app.operation.ServerQuery;
+import org.clusterarium.model.operation.SettingTrial;
+import org.clusterarium.model.plan.Reason;
+import java.util.function.Consumer;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.operation.ServerRole;
@@ -26,12 +30,45 @@ final class ConfigureStep extends NodeStep {
 
     @Override
     public void begin() {
-        NodeCommand set = NodeCommand.of("CONFIG", "SET", step.parameter(), step.value());
-        order(
-                step.node(),
-                List.of(set),
-                PlanObstacle.TAKES_IT_NOT,
-                step.parameter().equals("appendonly") ? this::awaitAof : this::rewrite);
+        if (step.isTrial()) {
+            askInTurn(step.node(), SettingTrial.QUESTIONS, before -> set(step.value(), () -> watch(new SettingTrial(before), 0)));
+        } else {
+            set(step.value(), this::save);
+        }
+    }
+
+    private void set(String value, Runnable then) {
+        order(step.node(), List.of(NodeCommand.of("CONFIG", "SET", step.parameter(), value)), PlanObstacle.TAKES_IT_NOT, then);
+    }
+
+    /** Also if a stop is wanted: the node must not be left with a value that harms it. */
+    private void watch(SettingTrial trial, long millis) {
+        askInTurn(step.node(), SettingTrial.QUESTIONS, now -> {
+            Optional<Reason> harm = trial.harm(now);
+            if (harm.isPresent()) {
+                undo(harm.get());
+            } else if (millis < SettingTrial.WATCH_MILLIS) {
+                afterPause(() -> watch(trial, millis + PAUSE_MILLIS));
+            } else {
+                save();
+            }
+        });
+    }
+
+    private void undo(Reason harm) {
+        NodeCommand get = NodeCommand.of("CONFIG", "GET", step.parameter());
+        set(step.before(), () -> ask(step.node(), get, now -> {
+            boolean isBack = ServerQuery.settings(List.of(now)).containsValue(step.before());
+            fail(why(isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE, step.node(), step.parameter(), harm));
+        }));
+    }
+
+    private void save() {
+        if (step.parameter().equals("appendonly")) {
+            awaitAof();
+        } else {
+            rewrite();
+        }
     }
 
     /** A server that starts with {@code appendonly yes} and without that file has no keys. So the option is saved only after the file. */
@@ -42,7 +79,8 @@ final class ConfigureStep extends NodeStep {
             boolean isWriting = info.number("aof_rewrite_in_progress").orElse(1) == 1;
             boolean isScheduled = info.number("aof_rewrite_scheduled").orElse(1) == 1;
             if (isOn && !isWriting && info.text("aof_last_bgrewrite_status").equals(Optional.of("err"))) {
-                fail(why(PlanObstacle.AOF_UNWRITTEN, step.node()));
+                Consumer<Reason> end = step.isTrial() ? this::undo : this::fail;
+                end.accept(why(PlanObstacle.AOF_UNWRITTEN, step.node()));
             } else if (isOn && (isWriting || isScheduled)) {
                 laterWithin(LOADING_SECONDS, this::awaitAof, why(PlanObstacle.AOF_PENDING, step.node()));
             } else {

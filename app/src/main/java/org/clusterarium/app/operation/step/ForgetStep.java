@@ -71,7 +71,9 @@ final class ForgetStep extends NodeStep {
                     .flatMap(view -> view.myself().stream())
                     .map(ClusterNode::id)
                     .toList();
-            if (remembering.isEmpty()) {
+            if (views.size() < by.size()) {
+                laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.FORGET_UNCONFIRMED, node));
+            } else if (remembering.isEmpty()) {
                 complete();
             } else {
                 told.removeAll(remembering);

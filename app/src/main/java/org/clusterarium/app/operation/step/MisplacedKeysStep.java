@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.operation.LeavingKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ abstract class MisplacedKeysStep extends NodeStep {
     private final Set<ByteBuffer> staying = new HashSet<>();
 
     private long lastProgress;
+    private final LeavingKeys leaving = new LeavingKeys();
+    private List<byte[]> listed = List.of();
 
     MisplacedKeysStep(StepContext context, NodeId node, NodeId owner, SlotSet slots) {
         super(context);
@@ -110,11 +113,14 @@ abstract class MisplacedKeysStep extends NodeStep {
             List<byte[]> keys = reply.texts().stream()
                     .filter(key -> !staying.contains(ByteBuffer.wrap(key)))
                     .toList();
+            listed = keys;
             if (!(reply instanceof NodeReply.Sequence)) {
                 fail(why(PlanObstacle.LISTS_NO_KEYS, node, said(reply)));
             } else if (keys.isEmpty()) {
                 left.remove();
                 nextSlot();
+            } else if (leaving.stay()) {
+                fail(why(PlanObstacle.NOT_CHANGED, node));
             } else {
                 handle(keys);
             }
@@ -157,6 +163,7 @@ abstract class MisplacedKeysStep extends NodeStep {
     /** Something has gone well; patience begins anew. */
     final void progressed() {
         goesOn();
+        leaving.confirmed(listed);
         lastProgress = seconds();
     }
 

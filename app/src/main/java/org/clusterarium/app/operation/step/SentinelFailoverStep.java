@@ -53,6 +53,8 @@ final class SentinelFailoverStep extends NodeStep {
     private boolean cannotCoordinate;
     private long heldSince;
     private List<Verification> doubts = List.of();
+    /** How many changes the master had counted when the replica had them all. */
+    private long pausedChanges = Long.MAX_VALUE;
     /** The Sentinel that took the order. */
     private NodeAddress leader;
     /** When the master's clients were first seen to wait for the ordered failover. */
@@ -118,12 +120,27 @@ final class SentinelFailoverStep extends NodeStep {
         } else if (ofReplica.isEmpty()) {
             end(why(PlanObstacle.GIVES_NO_ANSWER, step.replica(), said(replies.get(0))));
         } else if (ofReplica.get().master()) {
+            checkPause(replies.get(1));
             lead(ofMaster, named.stream().allMatch(place -> isSame(place, replica)));
         } else if (isOrdered) {
             again();
         } else {
+            pausedChanges = isHolding ? changes(replies.get(1)) : Long.MAX_VALUE;
             order(ofMaster, ofReplica.get());
         }
+    }
+
+    /** The offset is no proof of a pause, because pings move it. */
+    private void checkPause(NodeReply ofMaster) {
+        if (doubts.isEmpty() && changes(ofMaster) > pausedChanges) {
+            doubts = List.of(Verification.unverified(PlanObstacle.CHECK_WRITES_IN_PAUSE, master));
+        }
+    }
+
+    /** A replica counts the writes of its new master, so only a master tells. */
+    private static long changes(NodeReply server) {
+        InfoReply info = InfoReply.of(server);
+        return info.text("role").equals(Optional.of("master")) ? info.number("rdb_changes_since_last_save").orElse(0) : 0;
     }
 
     private boolean blocksTooLong(NodeReply ofMaster) {

@@ -27,8 +27,9 @@ final class ShutdownStep extends NodeStep {
     @Override
     public void begin() {
         ask(node, NodeCommand.of("SHUTDOWN"), reply -> {
-            if (reply instanceof NodeReply.Failure refused) {
-                fail(why(PlanObstacle.ENDS_NOT, node, said(refused)));
+            // a server that ends closes the connection without a reply
+            if (reply.answered()) {
+                fail(why(PlanObstacle.ENDS_NOT, node, said(reply)));
             } else {
                 look();
             }

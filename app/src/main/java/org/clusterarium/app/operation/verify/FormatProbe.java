@@ -1,6 +1,5 @@
 package org.clusterarium.app.operation.verify;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,7 +14,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.HashTags;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -115,11 +114,7 @@ public final class FormatProbe {
 
     /** A name in this slot that no client uses. */
     private static String key(int slot) {
-        int tag = 0;
-        while (HashSlot.of(Integer.toString(tag).getBytes(StandardCharsets.US_ASCII)) != slot) {
-            tag++;
-        }
-        return "clusterarium:probe:{" + tag + "}:"
+        return "clusterarium:probe:" + HashTags.of(slot) + ":"
                 + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 }

@@ -1,0 +1,25 @@
+package org.clusterarium.model.operation;
+
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Notices a node that answers OK to commands that take keys away, and keeps the keys. Whoever lists keys until none is left would never end there. */
+public final class LeavingKeys {
+    /** Other databases may have a key of the same name. */
+    private static final int MAX_RETURNS = 1_000;
+
+    private byte @Nullable [] gone;
+    private int returns;
+
+    /** The node has answered OK for these keys; at least one. */
+    public void confirmed(List<byte[]> keys) {
+        returns = Arrays.equals(gone, keys.getLast()) ? returns + 1 : 0;
+        gone = keys.getLast();
+    }
+
+    /** Whether the node has confirmed the same keys again and again. */
+    public boolean stay() {
+        return returns >= MAX_RETURNS;
+    }
+}

@@ -1,0 +1,72 @@
+package org.clusterarium.model.operation;
+
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.NodeCommand;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+
+/** Compares a node with how it was before it got a new value of a configuration option. */
+public final class SettingTrial {
+    /** A server that cannot save and therefore refuses writes refuses PING, too. INFO does not tell that. */
+    public static final List<NodeCommand> QUESTIONS = List.of(NodeCommand.of("PING"), NodeCommand.of("INFO"));
+
+    /** Servers act on some options only in a task that runs once per second. */
+    public static final long WATCH_MILLIS = 1_200;
+
+    /** Above this part of its limit, a node evicts keys whatever the option is. */
+    private static final double NEARLY_FULL = 0.9;
+
+    private static final Set<WriteObstacle> NOT_FROM_OPTIONS = Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED);
+
+    private final boolean answeredPing;
+    private final NodeReply before;
+
+    /** @param replies to {@link #QUESTIONS}, before the change */
+    public SettingTrial(List<NodeReply> replies) {
+        answeredPing = replies.getFirst().isOk();
+        before = replies.getLast();
+    }
+
+    /**
+     * What has got worse; empty if nothing has.
+     *
+     * @param replies to {@link #QUESTIONS}, after the change
+     */
+    public Optional<Reason> harm(List<NodeReply> replies) {
+        NodeReply now = replies.getLast();
+        if (!now.isOk() || !before.isOk()) {
+            return Optional.of(Reason.said(now.isOk() ? before : now));
+        }
+        Set<WriteObstacle> obstacles = new TreeSet<>(NodeInfo.parse(now.exact()).obstacles());
+        obstacles.removeAll(NodeInfo.parse(before.exact()).obstacles());
+        obstacles.removeAll(NOT_FROM_OPTIONS);
+        if (rise(now, "evicted_keys") > 0 && !wasFull()) {
+            return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, rise(now, "evicted_keys")));
+        } else if (obstacles.contains(WriteObstacle.CONNECTIONS)) {
+            return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_CONNECTIONS));
+        } else if (!obstacles.isEmpty() || answeredPing && !replies.getFirst().isOk()) {
+            return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));
+        }
+        return rise(now, "connected_slaves") < 0 ? Optional.of(Reason.of(PlanObstacle.TRIAL_LOSES_REPLICA)) : Optional.empty();
+    }
+
+    private boolean wasFull() {
+        long limit = number(before, "maxmemory");
+        return limit > 0 && number(before, "used_memory") > limit * NEARLY_FULL;
+    }
+
+    private long rise(NodeReply now, String field) {
+        return number(now, field) - number(before, field);
+    }
+
+    private static long number(NodeReply info, String field) {
+        return InfoReply.of(info).number(field).orElse(0);
+    }
+}
