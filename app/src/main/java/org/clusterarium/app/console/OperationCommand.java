@@ -32,6 +32,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -264,13 +265,13 @@ abstract class OperationCommand extends ServerCommand {
         // after Ctrl-C, the user wants to know whether the plan had begun
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
             if (yes && !stopWrites) {
-                planned.requireWrites();
+                planned.requireNo(Harm.STOP_WRITES);
             }
             if (yes && !loseWrites) {
-                planned.requirePause();
+                planned.requireNo(Harm.LOSE_WRITES);
             }
             if (yes && !evict) {
-                planned.requireRoomOfHeirs();
+                planned.requireNo(Harm.EVICT);
             }
             if (!yes) {
                 Rights.require(context(connection), planned.plan(), planned.topology());

@@ -2,6 +2,7 @@ package org.clusterarium.app.console;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.preflight.MoveRisks;
@@ -11,12 +12,11 @@ import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.preview.SettingEffect;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.Quantities;
@@ -82,46 +82,28 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                 MoveRisks.ofPace(context, plan, topology()).stream().toList()));
     }
 
-    /** For {@code --yes}: other users see this among the risks of the plan. */
-    void requireWrites() {
+    /** For {@code --yes}: other users see the harm among the risks of the plan. */
+    void requireNo(Harm harm) {
         for (Risk risk : preview().risks()) {
-            if (risk instanceof Risk.WritesStop stop) {
-                throw refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
-            } else if (risk instanceof Risk.Setting set && set.level() == Risk.Level.HIGH && !isOfMemory(set)) {
-                throw refused("--stop-writes", PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
+            if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {
+                throw refused(risk, harm);
             }
         }
     }
 
-    /** For {@code --yes}: refuses a planned failover that can lose acknowledged writes. */
-    void requirePause() {
-        for (Risk risk : preview().risks()) {
-            if (risk instanceof Risk.WritesNotPaused(var master)) {
-                throw refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
-            }
-        }
-    }
-
-    /** For {@code --yes}: refuses replicas that are too small for the data of their masters. If a master is dead, any heir is better than none. */
-    void requireRoomOfHeirs() {
-        ClusterTopology now = topology();
-        for (Risk risk : preview().risks()) {
-            if (risk instanceof Risk.Memory(var heir, var used, var most, var guess)
-                    && plan.moves().isEmpty()
-                    && now.node(heir)
-                            .flatMap(ClusterNode::masterId)
-                            .flatMap(now::node)
-                            .filter(ClusterNode::isUsable)
-                            .isPresent()) {
-                throw refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
-            } else if (risk instanceof Risk.Setting set && isOfMemory(set)) {
-                throw refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
-            }
-        }
-    }
-
-    private static boolean isOfMemory(Risk.Setting risk) {
-        return risk.effect() == SettingEffect.MEMORY_FULL || risk.effect() == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
+    private static RefusedException refused(Risk risk, Harm harm) {
+        return switch (risk) {
+            case Risk.WritesStop stop ->
+                refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
+            case Risk.Memory(var heir, var used, var most, var guess) ->
+                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
+            case Risk.Setting set
+            when harm == Harm.EVICT -> refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
+            case Risk.Setting set ->
+                refused("--stop-writes", PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
+            default -> throw new IllegalArgumentException("No option accepts this risk: " + risk);
+        };
     }
 
     /** @param option that does it all the same */

@@ -226,7 +226,7 @@ final class WatchedDeployment {
                                 && last.incidents().stream()
                                         .allMatch(one -> one.endMicros().isPresent()))
                         .isPresent();
-        return judge.pauseMicros(now, isOld ? HealthState.HEALTHY : state);
+        return judge.pauseMicros(now, isOld ? HealthState.HEALTHY : state, deployment);
     }
 
     private void lookCloser(DeploymentSnapshot now, long micros) {

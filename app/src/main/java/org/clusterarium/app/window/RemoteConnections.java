@@ -182,6 +182,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     Optional.of(place -> OperationService.on(place, access.journals())));
             session.keepIn(new EventLog(access.events(), settings.name()));
             offerHistory(session, secrets);
+            session.setMigrating(() -> migrations.uses(settings.name()));
             session.saveWhileHidden();
             synchronized (this) {
                 if (writing.isShutdown()) {

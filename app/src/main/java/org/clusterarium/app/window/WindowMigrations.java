@@ -62,6 +62,14 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         return sides;
     }
 
+    /** Whether a migration was started from or to the connection of this name, and is still open. */
+    boolean uses(String name) {
+        return open.stream()
+                .filter(sides -> sides.wasStarted)
+                .anyMatch(sides -> sides.source.settings.name().equals(name)
+                        || sides.target.settings.name().equals(name));
+    }
+
     /** Stops all migrations, and waits for those that run. */
     @Override
     public void close() {

@@ -117,6 +117,24 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("ReplicaLacksUsers")
     record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ServerFinding {}
 
+    /** A migration has taken the right to write from the users of these masters. That is on purpose, and no client has tried to write lately. */
+    @Judgement(area = Area.SERVICE, state = HealthState.MAINTENANCE, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReadOnly")
+    record ReadOnly(List<NodeId> masters) implements ServerFinding {
+        public ReadOnly {
+            masters = List.copyOf(masters);
+        }
+    }
+
+    /** As {@link ReadOnly}, but these masters have refused a write within the last minute. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
+    @WireName("WritesDenied")
+    record WritesDenied(List<NodeId> masters) implements ServerFinding {
+        public WritesDenied {
+            masters = List.copyOf(masters);
+        }
+    }
+
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("HostnamesMissing")

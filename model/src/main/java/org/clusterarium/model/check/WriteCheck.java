@@ -26,6 +26,9 @@ public final class WriteCheck {
     /** On which it depends whether a master refuses writes. */
     public static final List<String> SETTINGS = List.of(ON_SNAPSHOT_ERROR, WANTED_REPLICAS, ConfigurationCheck.SAVE);
 
+    /** Among the settings of a node that a migration has made read-only: "true" if it has refused a write lately, else "false". Absent for other nodes. */
+    public static final String READ_ONLY_AND_WRITTEN = "migration-denies-writes";
+
     /** From this share of {@code maxmemory} on, a server is almost full. */
     private static final double ALMOST_FULL = 0.9;
 
@@ -47,6 +50,7 @@ public final class WriteCheck {
     static List<Finding> check(ClusterObservation observation, ClusterTopology merged) {
         WriteCheck check = new WriteCheck(observation);
         check.checkWhetherAnyIsMaster(merged);
+        check.checkReadOnly(merged);
         List<NodeId> untold = observation.facts().entrySet().stream()
                 .filter(node -> node.getValue().obstacles().contains(WriteObstacle.UNTOLD))
                 .map(Map.Entry::getKey)
@@ -97,6 +101,21 @@ public final class WriteCheck {
         if (hasLostMaster || merged.masters().isEmpty() && !merged.nodes().isEmpty()) {
             findings.add(new Finding.NoMaster((asked.isEmpty() ? merged.nodes() : asked)
                     .stream().map(ClusterNode::id).toList()));
+        }
+    }
+
+    private void checkReadOnly(ClusterTopology merged) {
+        List<NodeId> closed = merged.masters().stream()
+                .map(ClusterNode::id)
+                .filter(master -> observation.settingsOf(master).containsKey(READ_ONLY_AND_WRITTEN))
+                .toList();
+        List<NodeId> written = closed.stream()
+                .filter(master ->
+                        Boolean.parseBoolean(observation.settingsOf(master).get(READ_ONLY_AND_WRITTEN)))
+                .toList();
+        if (!closed.isEmpty()) {
+            findings.add(
+                    written.isEmpty() ? new ServerFinding.ReadOnly(closed) : new ServerFinding.WritesDenied(written));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Port to the connection behind a deployment outside this program. Safe to ask from any thread; nothing blocks. */
 public interface RemoteConnection {
@@ -8,6 +9,16 @@ public interface RemoteConnection {
 
     /** Nodes that give no usable answer at present, in order of address. */
     List<Trouble> troubles();
+
+    /** The first of the {@link #troubles()} that another user or password would end. */
+    default Optional<Trouble> loginTrouble() {
+        return troubles().stream().filter(trouble -> trouble.kind().isOfLogin()).findFirst();
+    }
+
+    /** Whether a migration of this program uses these servers. It can make them read-only at any moment. */
+    default boolean isMigrating() {
+        return false;
+    }
 
     /** What this user may not do, as far as it is known, in order of command. */
     List<Permission> missing();

@@ -71,6 +71,11 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OUTSIDE_LAB,
         OTHER;
 
+        /** Whether the server answers, but does not let this user in. */
+        public boolean isOfLogin() {
+            return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;
+        }
+
         /** The kind of an error reply ({@code server.c}, {@code acl.c}, {@code networking.c}). */
         public static TroubleKind ofError(String message) {
             if (message.startsWith("NOAUTH")

@@ -75,8 +75,10 @@ public final class HealthJudge {
     }
 
     /** How long to wait between two close looks, in microseconds of wall time. */
-    public long pauseMicros(DeploymentSnapshot now, HealthState state) {
-        return !isUpToDate(now) ? REST_MICROS : state == HealthState.HEALTHY ? CALM_MICROS : AGAIN_MICROS;
+    public long pauseMicros(DeploymentSnapshot now, HealthState state, Deployment deployment) {
+        boolean isCalm = state == HealthState.HEALTHY
+                && deployment.remote().filter(RemoteConnection::isMigrating).isEmpty();
+        return !isUpToDate(now) ? REST_MICROS : isCalm ? CALM_MICROS : AGAIN_MICROS;
     }
 
     /**

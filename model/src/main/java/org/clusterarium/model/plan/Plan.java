@@ -60,6 +60,16 @@ public record Plan(
                 balance);
     }
 
+    /** The same plan, in which changes of options leave the configuration files as they are. */
+    public Plan withoutRewrite() {
+        List<PlanStep> changed = steps.stream()
+                .map(step -> step instanceof PlanStep.Configure set
+                        ? new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false)
+                        : step)
+                .toList();
+        return new Plan(kind, madeFor, nodes, changed, balance);
+    }
+
     public Optional<PlannedNode> node(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }

@@ -271,21 +271,27 @@ public sealed interface PlanStep {
     }
 
     /**
-     * CONFIG SET, then CONFIG REWRITE where the server has a file.
+     * CONFIG SET.
      *
      * @param before the value that it has now, for the way back
+     * @param rewrite whether CONFIG REWRITE then saves it, where the server has a file
      */
     @WireName("Configure")
-    record Configure(NodeId node, String parameter, String value, String before) implements PlanStep {
+    record Configure(NodeId node, String parameter, String value, String before, boolean rewrite) implements PlanStep {
         /** @throws RefusedException for a secret: plans are files, and may come from others */
         public Configure {
             ConfigurationPlanner.requireNoSecret(parameter);
         }
 
+        /** With CONFIG REWRITE. */
+        public Configure(NodeId node, String parameter, String value, String before) {
+            this(node, parameter, value, before, true);
+        }
+
         @Override
         public StepRule rule() {
             return StepRule.comesBack(
-                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value)));
+                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value, rewrite)));
         }
     }
 

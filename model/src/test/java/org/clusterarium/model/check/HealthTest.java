@@ -20,13 +20,18 @@ class HealthTest {
 
     /** All kinds of findings, and the state of a deployment in which nothing worse was found. */
     private static final Map<HealthState, String> STATES = Map.of(
-            HealthState.OUTAGE, """
+            HealthState.OUTAGE,
+            """
             AddressShared ClientsPaused ClusterDown KeysHidden MasterSilent MemoryFull NoMajority NoMaster NoRedirects SentinelsDisagree
             SlotsClaimedTwice SlotsOfFailedOwner SlotsOfLostOwner SlotsWithoutOwner SplitMasters TooFewReplicas
-            HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica
-            """, HealthState.UNKNOWN, """
+            HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica WritesDenied
+            """,
+            HealthState.UNKNOWN,
+            """
             FiguresHidden NotAsked
-            """, HealthState.AT_RISK, """
+            """,
+            HealthState.AT_RISK,
+            """
             ClientsAlmostFull FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing
             ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
@@ -39,7 +44,13 @@ class HealthTest {
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
-            """, HealthState.HEALTHY, """
+            """,
+            HealthState.MAINTENANCE,
+            """
+            ReadOnly
+            """,
+            HealthState.HEALTHY,
+            """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved OutsiderCopies ReplicaBesideMaster
             ReplicasShareHost SlotsUneven
             """);

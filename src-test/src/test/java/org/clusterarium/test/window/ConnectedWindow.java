@@ -20,8 +20,10 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
+import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.window.RemoteConnections;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.views.shell.WindowSettings;
@@ -36,6 +38,7 @@ final class ConnectedWindow implements AutoCloseable {
     private final FxRobot robot = new FxRobot();
     private final WindowViewModel window;
     private final RemoteConnections connections;
+    private final FleetWatch fleet = new FleetWatch(name -> Allowance.NONE);
     private final WindowView view;
     private final Stage stage;
 
@@ -82,6 +85,15 @@ final class ConnectedWindow implements AutoCloseable {
         Await.until(nodes + " nodes answer", PATIENCE_SECONDS, () -> answering() == nodes);
         click("mode-pill");
         Await.until("the mode is OPERATE", PATIENCE_SECONDS, () -> mode() == ConnectionMode.OPERATE);
+    }
+
+    /** Judges the deployments that are open now, as the application does, and shows the page of all. */
+    void showFleet() {
+        onFx(() -> {
+            window.fleet().fleet().set(fleet);
+            fleet.watch(List.copyOf(window.deployments()));
+        });
+        press("fleet");
     }
 
     /** Runs an action as the command palette does. */
@@ -266,6 +278,7 @@ final class ConnectedWindow implements AutoCloseable {
 
     @Override
     public void close() {
+        fleet.close();
         closeConnections();
         onFx(() -> {
             stage.hide();

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import javafx.scene.control.TextField;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess.Kind;
@@ -58,7 +59,10 @@ class InvestigateWindowTest {
             window.press("show.configuration");
             window.awaitText("page-answer", "One option differs: hz is 25 on " + name);
             choose(window, "25");
-            window.type("configuration-value", "10");
+            TextField proposed = (TextField) window.node("configuration-value");
+            assertThat(window.<String>get(proposed::getText))
+                    .as("the value of the majority")
+                    .isEqualTo("10");
             window.click("configuration-plan");
             window.awaitText("operation-strip", "hz");
 

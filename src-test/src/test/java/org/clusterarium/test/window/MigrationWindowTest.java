@@ -9,6 +9,7 @@ import java.util.List;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -160,7 +161,16 @@ class MigrationWindowTest {
         window.awaitText("migration-right", "Takes the writes");
         assertThat(note).content().isEqualToIgnoringNewLines("new");
         assertThat(fresh.cli("MGET", "early", "key:7", "leftover").lines()).containsExactly("1", "value:7");
+        awaitRowOfOld("Read-only since the switch of a migration: ");
         assertThat(old.cli("SET", "refused", "1")).contains("NOPERM");
+        awaitRowOfOld("clients still try to write");
+        window.onFx(() -> window.window().deployments().stream()
+                .filter(open -> open.name().equals("old"))
+                .findFirst()
+                .ifPresent(window.window()::watch));
+        window.awaitText("health-reason", "Read-only since the switch");
+        window.picture("migration-state-read-only");
+        window.press("migrate");
         awaitState("Ready to switch back");
         Await.until(
                 "the refused write is shown",
@@ -190,6 +200,17 @@ class MigrationWindowTest {
         Await.until("new follows old", 60, () -> fresh.cli("GET", "late").equals("3"));
 
         finish();
+    }
+
+    private void awaitRowOfOld(String problem) {
+        window.showFleet();
+        Await.until(
+                "the fleet says " + problem,
+                60,
+                () -> window.get(() -> window.find(".fleet-problem").stream()
+                        .anyMatch(cell -> ((Label) cell).getText().contains(problem))));
+        window.picture("migration-fleet-" + (problem.contains("clients") ? "written" : "read-only"));
+        window.press("migrate");
     }
 
     private void begin() {

@@ -274,7 +274,7 @@ public final class ConsoleView extends StackPane {
 
     private void showState(State state) {
         switch (state) {
-            case State.Asking asked -> showWaiting(words.question(asked), true);
+            case State.Asking asked -> showWaiting(words.question(asked, viewModel.deployment()), true);
             case State.Ready ready -> showWaiting("", false);
             case State.Running running -> showWaiting("", false);
         }

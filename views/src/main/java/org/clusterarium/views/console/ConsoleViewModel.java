@@ -128,6 +128,11 @@ public final class ConsoleViewModel {
         return addresses(moment.snapshot().get().topology().nodes());
     }
 
+    /** As questions name it. */
+    String deployment() {
+        return moment.labelledName();
+    }
+
     public ConnectionMode mode() {
         return moment.mode();
     }

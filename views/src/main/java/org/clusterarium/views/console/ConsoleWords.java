@@ -90,9 +90,13 @@ final class ConsoleWords {
     }
 
     /** What the person has to agree to. */
-    String question(State.Asking asked) {
+    String question(State.Asking asked, String deployment) {
         return asked.largeBytes() > 0
-                ? texts.get("large", quantities.bytes(asked.largeBytes()))
-                : texts.get("consent", asked.command().words(), nodes(asked.nodes()));
+                ? texts.get(
+                        "large",
+                        quantities.bytes(asked.largeBytes()),
+                        asked.command().words(),
+                        deployment)
+                : texts.get("consent", asked.command().words(), nodes(asked.nodes()), deployment);
     }
 }

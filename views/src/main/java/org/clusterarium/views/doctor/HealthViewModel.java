@@ -219,7 +219,11 @@ public final class HealthViewModel {
         boolean countsAnew =
                 isAttended && judge.latest().filter(Examination::hasCountedKeys).isEmpty();
         HealthState state = standing.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
-        return sinceLookMicros >= (countsAnew ? HealthJudge.REST_MICROS : judge.pauseMicros(now, state));
+        return sinceLookMicros
+                >= (countsAnew
+                        ? HealthJudge.REST_MICROS
+                        : judge.pauseMicros(
+                                now, state, moment.deployment().get().orElseThrow()));
     }
 
     private void looked(Optional<String> failure) {

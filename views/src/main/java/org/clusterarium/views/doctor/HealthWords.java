@@ -13,11 +13,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerFinding;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
+import org.clusterarium.views.words.TroubleWords;
 
 /** The state of a deployment in a word, and its reason in one line. */
 public final class HealthWords {
@@ -45,12 +49,28 @@ public final class HealthWords {
         if (standing.silentSince().orElse(0) > 0) {
             return texts.get("health.silent", time(standing.silentSince().getAsLong()));
         }
-        String found = worst(standing, names);
-        if (standing.health().state() == HealthState.MAINTENANCE) {
+        // that clients cannot write matters more than any risk
+        String found = standing.health().findings().stream()
+                .filter(finding -> finding instanceof ServerFinding.ReadOnly
+                        && standing.health().state() == HealthState.AT_RISK)
+                .findFirst()
+                .map(findings(names::of)::what)
+                .orElseGet(() -> worst(standing, names));
+        boolean isWork = standing.isOperating() || standing.allowance().workUntilMicros() > 0;
+        if (standing.health().state() == HealthState.MAINTENANCE && isWork) {
             String work = standing.isOperating() ? texts.get("health.operating") : announced(standing);
             return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
         return found.isEmpty() && standing.allowance().workUntilMicros() > 0 ? announced(standing) : found;
+    }
+
+    /** The same for the present of a deployment. Servers that refuse the login are not silent. */
+    public String reason(Standing standing, NodeNames names, Optional<Deployment> present) {
+        return present.filter(any -> standing.health().state() == HealthState.UNKNOWN)
+                .flatMap(Deployment::remote)
+                .flatMap(RemoteConnection::loginTrouble)
+                .map(new TroubleWords(texts.locale())::what)
+                .orElseGet(() -> reason(standing, names));
     }
 
     /** What a state means for clients. */

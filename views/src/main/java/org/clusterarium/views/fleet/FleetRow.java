@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.RecordedDay;
@@ -114,6 +115,14 @@ public record FleetRow(
     /** Empty while it is not known. */
     public Optional<HealthState> state() {
         return status.map(DeploymentStatus::state);
+    }
+
+    /** Whether a server answers, but does not let the user in. */
+    boolean needsPassword() {
+        return deployment
+                .flatMap(Deployment::remote)
+                .flatMap(RemoteConnection::loginTrouble)
+                .isPresent();
     }
 
     /** NONE for a lab. */

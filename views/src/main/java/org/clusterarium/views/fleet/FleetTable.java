@@ -14,6 +14,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.event.Event;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
@@ -80,7 +81,7 @@ final class FleetTable extends TableView<FleetRow> {
         });
         column("state", 12, this::state);
         column("name", 18.5, this::name);
-        column("problem", 28, this::problem);
+        column("problem", 28, row -> problem(row, ways));
         column("nodes", 6.5, row -> figure(words.nodes(row)));
         column("memory", 11, this::memory);
         column("commands", 7.5, row -> figure(words.commands(row)));
@@ -162,8 +163,19 @@ final class FleetTable extends TableView<FleetRow> {
                 Parts.label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
-    private Node problem(FleetRow row) {
+    private Node problem(FleetRow row, FleetView.Ways ways) {
         Label problem = Parts.paragraph(words.problem(row), "fleet-problem");
+        if (row.needsPassword()) {
+            Button enter = Parts.button(
+                    "fleet-password",
+                    words.text("password.enter"),
+                    () -> row.settings().ifPresent(ways::askForPassword),
+                    "compact");
+            // the keyboard finds the same button on the page of the deployment
+            enter.setFocusTraversable(false);
+            enter.setOnMouseClicked(Event::consume);
+            return Parts.column("fleet-lines", problem, enter);
+        }
         String next = words.next(row);
         if (next.isEmpty() || isBrief) {
             return problem;

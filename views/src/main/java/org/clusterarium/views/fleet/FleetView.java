@@ -53,6 +53,8 @@ public final class FleetView extends VBox {
 
         void edit(ConnectionSettings settings);
 
+        void askForPassword(ConnectionSettings settings);
+
         void copy(ConnectionSettings settings);
 
         void disconnect(String name);

@@ -6,8 +6,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -70,11 +72,10 @@ final class FleetWords {
         if (seen.isEmpty()) {
             return texts.get(rows.isEmpty() ? "answer.none" : "answer.closed");
         }
-        HealthState worst = seen.getFirst().state().orElseThrow();
-        List<FleetRow> alike = seen.stream()
-                .filter(row -> row.state().equals(Optional.of(worst)))
-                .toList();
-        boolean isNamed = alike.size() <= MOST_NAMED && worst != HealthState.HEALTHY;
+        FleetRow worst = seen.getFirst();
+        List<FleetRow> alike =
+                seen.stream().filter(row -> key(row).equals(key(worst))).toList();
+        boolean isNamed = alike.size() <= MOST_NAMED && worst.state().orElseThrow() != HealthState.HEALTHY;
         String who = alike.stream().map(FleetRow::name).collect(Collectors.joining(texts.get("and")));
         return texts.get(
                 "answer." + key(worst) + (isNamed ? alike.size() == 1 ? ".one" : ".named" : ".many"),
@@ -83,16 +84,12 @@ final class FleetWords {
 
     /** What else there is to know: the deployments in other states. */
     String rest(List<FleetRow> rows) {
-        Optional<HealthState> worst =
-                rows.stream().flatMap(row -> row.state().stream()).findFirst();
-        Stream<String> others = Arrays.stream(HealthState.values())
-                .filter(state -> worst.filter(state::equals).isEmpty())
-                .flatMap(state -> counted(
-                        key(state),
-                        rows.stream()
-                                .filter(row -> row.state().equals(Optional.of(state)))
-                                .count()));
-        Stream<String> closed = worst.isEmpty()
+        Map<String, Long> states = rows.stream()
+                .filter(row -> row.state().isPresent())
+                .collect(Collectors.groupingBy(FleetWords::key, LinkedHashMap::new, Collectors.counting()));
+        Stream<String> others =
+                states.entrySet().stream().skip(1).flatMap(state -> counted(state.getKey(), state.getValue()));
+        Stream<String> closed = states.isEmpty()
                 ? Stream.empty()
                 : counted(
                         "closed", rows.stream().filter(row -> !row.isWatched()).count());
@@ -123,8 +120,12 @@ final class FleetWords {
                 : Stream.of(texts.get("rest." + state + (count == 1 ? ".one" : ".many"), quantities.count(count)));
     }
 
-    private static String key(HealthState state) {
-        return state.name().toLowerCase(Locale.ROOT);
+    /** Of a row whose state is known. */
+    private static String key(FleetRow row) {
+        HealthState state = row.state().orElseThrow();
+        return state == HealthState.UNKNOWN && row.needsPassword()
+                ? "password"
+                : state.name().toLowerCase(Locale.ROOT);
     }
 
     /** Such as "At risk". */
@@ -176,7 +177,7 @@ final class FleetWords {
     /** The reason of the state; empty for a deployment that is fine. */
     String problem(FleetRow row) {
         String reason = row.status()
-                .map(status -> health.reason(status.standing(), NodeNames.of(status.snapshot())))
+                .map(status -> health.reason(status.standing(), NodeNames.of(status.snapshot()), row.deployment()))
                 .orElse("");
         return sentence(
                 reason.isEmpty() && row.state().equals(Optional.of(HealthState.UNKNOWN)) ? trouble(row) : reason);

@@ -49,7 +49,7 @@ public final class ClientsSubject implements Subject {
             } else {
                 // one click could end the work of many clients
                 close.setDefaultButton(true);
-                close.setText(texts.get("close.sure", who));
+                close.setText(texts.get("close.sure", who, moment.labelledName()));
             }
         });
         return List.of(close);

@@ -25,8 +25,13 @@ public final class ConfigurationSubject implements Subject {
 
     /** Plans a value and shows the plan. */
     public interface Planner {
-        /** @param problem gets why it cannot be planned, on the thread of the window */
-        void plan(String option, String value, Set<String> nodes, Consumer<String> problem);
+        /**
+         * Asks the nodes for their values, and stages the plan.
+         *
+         * @param rewrite whether CONFIG REWRITE saves the value
+         * @param problem gets why it cannot be planned, on the thread of the window
+         */
+        void plan(String option, String value, Set<String> nodes, boolean rewrite, Consumer<String> problem);
     }
 
     public ConfigurationSubject(Locale language, Planner planner) {
@@ -67,14 +72,21 @@ public final class ConfigurationSubject implements Subject {
         all.setSelected(!row.text("state").equals(ConfigurationComparison.State.OWN.name()));
         boolean isChoice = here.size() < everywhere.size();
         Parts.show(all, isChoice);
+        CheckBox rewrite = Parts.wrapped(new CheckBox(texts.get("value.rewrite")));
+        rewrite.setId("configuration-rewrite");
+        rewrite.setSelected(true);
         Label problem = Parts.label("", "obstacle");
         problem.setWrapText(true);
         Button plan = new Button(texts.get("value.plan"));
         plan.setId("configuration-plan");
-        plan.setOnAction(event ->
-                planner.plan(option, value.getText().strip(), all.isSelected() ? everywhere : here, problem::setText));
+        plan.setOnAction(event -> planner.plan(
+                option,
+                value.getText().strip(),
+                all.isSelected() ? everywhere : here,
+                rewrite.isSelected(),
+                problem::setText));
         value.setOnAction(event -> plan.fire());
-        return List.of(name, value, all, plan, problem);
+        return List.of(name, value, all, rewrite, plan, problem);
     }
 
     private static Stream<String> nodes(String text) {

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -17,9 +16,6 @@ import javafx.util.Subscription;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
-import org.clusterarium.model.key.KeyProblem;
-import org.clusterarium.model.key.KeyRefusedException;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
@@ -35,6 +31,7 @@ public final class KeyDetailsView extends VBox {
     private final Messages texts;
     private final KeyWords words;
     private final VBox form = new VBox();
+    private final VBox question = new VBox();
     private final Subscription updates;
 
     public KeyDetailsView(KeyDetailsViewModel viewModel, Locale language) {
@@ -45,8 +42,10 @@ public final class KeyDetailsView extends VBox {
         getStyleClass().add("page-column-content");
         Parts.style(this, KeyDetailsView.class, "Key.css");
         form.managedProperty().bind(Bindings.isNotEmpty(form.getChildren()));
+        question.managedProperty().bind(Bindings.isNotEmpty(question.getChildren()));
         updates = Subscription.combine(
                 viewModel.shown().subscribe(this::show),
+                viewModel.pending().subscribe(this::ask),
                 viewModel
                         .canChange()
                         .subscribe((before, now) -> show(viewModel.shown().get())));
@@ -61,6 +60,7 @@ public final class KeyDetailsView extends VBox {
         form.getChildren().clear();
         shown.ifPresent(key -> {
             addNote(key);
+            getChildren().add(question);
             key.details().ifPresentOrElse(details -> addDetails(key, details), () -> {
                 if (key.failure().isEmpty()) {
                     getChildren().add(muted(texts.get("asking")));
@@ -85,14 +85,6 @@ public final class KeyDetailsView extends VBox {
             }
             getChildren().add(line);
         });
-        boolean isTooLarge = key.failure()
-                .filter(why -> Failures.cause(why) instanceof KeyRefusedException refused
-                        && refused.problem() == KeyProblem.TOO_LARGE_TO_UNDO)
-                .isPresent();
-        if (isTooLarge) {
-            ask(texts.get("delete.final"), "delete", () -> viewModel.change(new KeyChange.Delete(true)));
-            getChildren().add(form);
-        }
     }
 
     private static CopyableText note(String text) {
@@ -126,16 +118,9 @@ public final class KeyDetailsView extends VBox {
                                 "rename.prompt",
                                 details.key().name(),
                                 name -> viewModel.change(new KeyChange.Rename(name)))),
-                button(
-                        "delete",
-                        () -> ask(
-                                texts.get("delete.sure", details.key().name()),
-                                "delete",
-                                () -> viewModel.change(new KeyChange.Delete(false)))));
+                button("delete", () -> viewModel.change(new KeyChange.Delete(false))));
         getChildren().add(actions);
-        if (!getChildren().contains(form)) {
-            getChildren().add(form);
-        }
+        getChildren().add(form);
     }
 
     private void expire(String seconds) {
@@ -156,27 +141,30 @@ public final class KeyDetailsView extends VBox {
     private void type(String prompt, String text, Consumer<String> then) {
         TextField field = field("key-text", prompt, text, then);
         HBox.setHgrow(field, Priority.ALWAYS);
-        fill(field, button("save", () -> then.accept(field.getText())));
+        form.getChildren()
+                .setAll(Parts.row(
+                        "key-actions",
+                        field,
+                        button("save", () -> then.accept(field.getText())),
+                        button("cancel", () -> form.getChildren().clear())));
         field.requestFocus();
     }
 
-    private void ask(String question, String yes, Runnable then) {
-        Label label = new Label(question);
-        label.setWrapText(true);
-        HBox.setHgrow(label, Priority.ALWAYS);
-        Button sure = button(yes, then);
-        sure.setId("key-sure");
-        sure.getStyleClass().add("danger");
-        fill(label, sure);
-    }
-
-    private void fill(Node what, Button action) {
-        HBox line = Parts.row(
-                "key-actions",
-                what,
-                action,
-                button("cancel", () -> form.getChildren().clear()));
-        form.getChildren().setAll(line);
+    private void ask(Optional<KeyDetailsViewModel.Pending> pending) {
+        question.getChildren().clear();
+        pending.ifPresent(wanted -> {
+            Label text = Parts.paragraph(
+                    texts.get("question", words.action(wanted.key(), wanted.change()), wanted.deployment()), "strong");
+            text.setId("key-question");
+            Button sure = Parts.button(
+                    "key-sure",
+                    texts.get(wanted.change() instanceof KeyChange.Delete ? "delete" : "change"),
+                    viewModel::confirm,
+                    "danger");
+            Button cancel = Parts.button("key-decline", texts.get("cancel"), viewModel::decline);
+            question.getChildren().setAll(Parts.column("key-element", text, Parts.row("key-actions", sure, cancel)));
+            cancel.requestFocus();
+        });
     }
 
     private void addContent(Shown key, KeyDetails.Facts facts) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -22,6 +21,7 @@ import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -30,6 +30,8 @@ public final class KeyDetailsViewModel {
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<Shown>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Pending>> pending = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final KeyEdits edits;
     private final ReadOnlyBooleanWrapper canChange = new ReadOnlyBooleanWrapper();
     private final Subscription updates;
     private boolean isRevealed;
@@ -58,15 +60,28 @@ public final class KeyDetailsViewModel {
         }
 
         private Shown without(Throwable why) {
-            return new Shown(key, details, content, Optional.empty(), Optional.of(why));
+            return new Shown(key, details, content, made, Optional.of(why));
         }
     }
 
-    /** A change of the user. */
-    public record Made(KeyChange change, KeyChange.Done done) {}
+    /**
+     * A change of the user.
+     *
+     * @param key as it was called before
+     */
+    public record Made(KeyId key, KeyChange change, KeyChange.Done done) {}
+
+    /**
+     * A change that waits for the user's consent.
+     *
+     * @param deployment as questions name it
+     * @param undone the earlier change that it would undo
+     */
+    record Pending(KeyId key, KeyChange change, String deployment, Optional<Made> undone) {}
 
     /** @param windowThread carries out what changes properties */
-    public KeyDetailsViewModel(MomentViewModel moment, Executor windowThread) {
+    KeyDetailsViewModel(MomentViewModel moment, Executor windowThread, KeyEdits edits) {
+        this.edits = edits;
         this.moment = moment;
         this.windowThread = windowThread;
         updates = Subscription.combine(
@@ -102,13 +117,31 @@ public final class KeyDetailsViewModel {
      * @param name as servers and people write it, see {@link KeyId}
      */
     public void open(String name, int database) {
+        KeyId key = new KeyId(name, database);
+        visit(Shown.of(
+                key,
+                edits().stream().filter(made -> made.done().key().equals(key)).findFirst()));
+    }
+
+    /** Shows the key of an earlier change, with the undo of that change. */
+    void open(Made made) {
+        visit(Shown.of(made.done().key(), Optional.of(made)));
+    }
+
+    /** The changes of this deployment's keys that were not undone, from all pages; the newest first. */
+    List<Made> edits() {
+        return moment.deployment().get().map(edits::of).map(List::copyOf).orElse(List.of());
+    }
+
+    private void visit(Shown next) {
         if (moment.isProduction()) {
             isRevealed = false;
         }
-        open(Shown.of(new KeyId(name, database), Optional.empty()));
+        open(next);
     }
 
     private void open(Shown next) {
+        decline();
         shown.set(Optional.of(next));
         ask(desk -> desk.describe(next.key()), details -> {
             show(details, Optional.empty());
@@ -124,6 +157,7 @@ public final class KeyDetailsViewModel {
 
     public void close() {
         question++;
+        decline();
         shown.set(Optional.empty());
     }
 
@@ -175,19 +209,69 @@ public final class KeyDetailsViewModel {
     }
 
     public void undo() {
-        shown.get().flatMap(Shown::made).flatMap(made -> made.done().undo()).ifPresent(this::change);
+        Optional<Made> made = shown.get().flatMap(Shown::made);
+        made.flatMap(last -> last.done().undo()).ifPresent(back -> change(back, made));
     }
 
-    /** Carries a change out, and then shows the key as it is. */
+    /** Carries a change out, and then shows the key as it is. A deletion, and any change in production, waits for {@link #confirm()}. */
     public void change(KeyChange change) {
+        change(change, Optional.empty());
+    }
+
+    private void change(KeyChange change, Optional<Made> undone) {
         shown.get()
-                .ifPresent(before -> ask(
-                        desk -> desk.change(before.key(), change),
-                        done -> open(Shown.of(done.key(), Optional.of(new Made(change, done)))),
-                        // its undo must not get lost because the user has looked at more of the key meanwhile
-                        () -> shown.get()
-                                .filter(now -> now.key().equals(before.key()))
-                                .isPresent()));
+                .map(now -> new Pending(now.key(), change, moment.labelledName(), undone))
+                .ifPresent(wanted -> {
+                    if (moment.isProduction() || change instanceof KeyChange.Delete) {
+                        pending.set(Optional.of(wanted));
+                    } else {
+                        carryOut(wanted);
+                    }
+                });
+    }
+
+    /** Empty while the user is asked nothing. */
+    ReadOnlyObjectProperty<Optional<Pending>> pending() {
+        return pending.getReadOnlyProperty();
+    }
+
+    void confirm() {
+        Optional<Pending> agreed = pending.get();
+        decline();
+        agreed.ifPresent(this::carryOut);
+    }
+
+    void decline() {
+        pending.set(Optional.empty());
+    }
+
+    private void carryOut(Pending wanted) {
+        Optional<Deployment> asked = moment.deployment().get();
+        List<Made> log = edits.of(asked.orElseThrow());
+        desk().ifPresent(desk -> desk.change(wanted.key(), wanted.change())
+                .whenComplete((done, failure) -> windowThread.execute(() -> {
+                    boolean isShown = asked.equals(moment.deployment().get())
+                            && shown.get().map(Shown::key).equals(Optional.of(wanted.key()));
+                    if (failure == null) {
+                        // also if the user has chosen another key or deployment meanwhile
+                        Made made = new Made(wanted.key(), wanted.change(), done);
+                        wanted.undone().ifPresent(log::remove);
+                        log.addFirst(made);
+                        if (isShown) {
+                            open(Shown.of(done.key(), Optional.of(made)));
+                        }
+                    } else if (isShown) {
+                        notChanged(failure);
+                    }
+                })));
+    }
+
+    private void notChanged(Throwable why) {
+        refused(why);
+        if (Failures.cause(why) instanceof KeyRefusedException refused
+                && refused.problem() == KeyProblem.TOO_LARGE_TO_UNDO) {
+            change(new KeyChange.Delete(true));
+        }
     }
 
     private Optional<KeyService> desk() {
@@ -196,15 +280,10 @@ public final class KeyDetailsViewModel {
 
     /** Only the answer to the latest question counts. */
     private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then) {
-        ask(asking, then, () -> false);
-    }
-
-    /** @param isWanted whether an answer counts although there was a later question */
-    private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then, BooleanSupplier isWanted) {
         int asked = ++question;
         desk().ifPresent(desk -> asking.apply(desk)
                 .whenComplete((answer, failure) -> windowThread.execute(() -> {
-                    if (asked != question && !isWanted.getAsBoolean()) {
+                    if (asked != question) {
                         return;
                     }
                     if (failure == null) {

@@ -19,6 +19,7 @@ public final class KeySearchViewModel {
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<State>> state = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final KeyEdits edits = new KeyEdits();
     private final KeyDetailsViewModel chosen;
     private volatile Optional<Progress> current = Optional.empty();
 
@@ -41,7 +42,7 @@ public final class KeySearchViewModel {
     public KeySearchViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
-        this.chosen = new KeyDetailsViewModel(moment, windowThread);
+        this.chosen = newDetails();
         moment.deployment().subscribe((before, after) -> {
             current = Optional.empty();
             state.set(Optional.empty());
@@ -51,6 +52,11 @@ public final class KeySearchViewModel {
     /** The key that the user has chosen among them, or found elsewhere. */
     public KeyDetailsViewModel chosen() {
         return chosen;
+    }
+
+    /** For another page that shows a key. All pages share the changes that can be undone. The caller disposes of it. */
+    public KeyDetailsViewModel newDetails() {
+        return new KeyDetailsViewModel(moment, windowThread, edits);
     }
 
     /** Empty before the first search. */

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -13,6 +15,7 @@ import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.PageView;
@@ -57,7 +60,7 @@ public final class KeysView extends StackPane {
         save.disableProperty()
                 .bind(search.state()
                         .map(now -> now.isEmpty() || now.get().found().isEmpty()));
-        page.tools(pattern, start, save);
+        page.tools(pattern, start, edits(), save);
         getChildren().setAll(page);
         table.setOnChoose(row -> key.open(row.getFirst().toString(), database()));
         updates = Subscription.combine(
@@ -71,6 +74,31 @@ public final class KeysView extends StackPane {
     public void dispose() {
         updates.unsubscribe();
         details.dispose();
+    }
+
+    private MenuButton edits() {
+        MenuItem none = new MenuItem(texts.get("edits.none"));
+        none.setDisable(true);
+        // a menu without items does not open
+        MenuButton menu = new MenuButton(texts.get("edits"), null, none);
+        menu.setId("key-edits");
+        Hint.explain(menu, texts.get("edits.help"));
+        menu.setOnShowing(event -> menu.getItems()
+                .setAll(
+                        key.edits().isEmpty()
+                                ? List.of(none)
+                                : key.edits().stream().map(this::item).toList()));
+        return menu;
+    }
+
+    private MenuItem item(KeyDetailsViewModel.Made made) {
+        MenuItem item = new MenuItem(words.action(made.key(), made.change()));
+        item.setMnemonicParsing(false);
+        item.setOnAction(event -> {
+            table.getSelectionModel().clearSelection();
+            key.open(made);
+        });
+        return item;
     }
 
     private int database() {

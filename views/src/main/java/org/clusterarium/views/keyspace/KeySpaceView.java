@@ -94,7 +94,12 @@ public final class KeySpaceView extends StackPane {
         getChildren().setAll(page);
         Parts.style(this, KeySpaceView.class, "Keyspace.css");
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
-        updates = Changes.follow(this::show, viewModel.state(), hotKeys.state());
+        updates = Changes.follow(this::show, viewModel.state(), hotKeys.state())
+                // the details of a live key must not stay beside the rows of a file
+                .and(viewModel
+                        .state()
+                        .map(KeySpaceViewModel.State::isOfFiles)
+                        .subscribe((before, now) -> page.closeDetails()));
     }
 
     private Button button(String id, Runnable action) {
@@ -201,7 +206,8 @@ public final class KeySpaceView extends StackPane {
                         .map(keys -> keys.report().largestIn(row.text("slot")))
                         .orElse(List.of())
                 : List.of();
-        page.showDetails(texts.get("details." + shown, row.cells().getFirst()), details.of(row, inside));
+        boolean isOfFile = shown != Part.HOT && viewModel.state().get().isOfFiles();
+        page.showDetails(texts.get("details." + shown, row.cells().getFirst()), details.of(row, inside, isOfFile));
     }
 
     /** Lists of a key report as tables. */

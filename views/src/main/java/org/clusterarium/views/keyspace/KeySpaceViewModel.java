@@ -23,13 +23,22 @@ public final class KeySpaceViewModel {
      * What is known.
      *
      * @param keys that were read last
+     * @param isOfFiles whether they are from files. The deployment may have other keys of the same names.
      * @param before what the reading before that has found, if there was one of the same servers
      * @param isReading whether more are being read
      * @param failure why the last reading found nothing
      */
     public record State(
-            Optional<KeyInventory> keys, Optional<KeyReport> before, boolean isReading, Optional<Throwable> failure) {
-        static final State NOTHING = new State(Optional.empty(), Optional.empty(), false, Optional.empty());
+            Optional<KeyInventory> keys,
+            boolean isOfFiles,
+            Optional<KeyReport> before,
+            boolean isReading,
+            Optional<Throwable> failure) {
+        static final State NOTHING = new State(Optional.empty(), false, Optional.empty(), false, Optional.empty());
+
+        private State with(boolean reads, Optional<Throwable> why) {
+            return new State(keys, isOfFiles, before, reads, why);
+        }
     }
 
     public KeySpaceViewModel(MomentViewModel moment, Executor windowThread) {
@@ -57,18 +66,19 @@ public final class KeySpaceViewModel {
                     .filter(known -> known.sources().stream().allMatch(KeySource::isWhole))
                     .map(KeyInventory::report);
             reading = next;
-            state.set(new State(state.get().keys(), state.get().before(), true, Optional.empty()));
+            state.set(state.get().with(true, Optional.empty()));
             port.keySpace(origin, next)
                     .whenComplete((keys, failure) -> windowThread.execute(() -> {
                         if (reading == next) {
                             state.set(
                                     failure == null
-                                            ? new State(Optional.of(keys), before, false, Optional.empty())
-                                            : new State(
-                                                    state.get().keys(),
-                                                    state.get().before(),
+                                            ? new State(
+                                                    Optional.of(keys),
+                                                    origin instanceof KeyOrigin.Files,
+                                                    before,
                                                     false,
-                                                    Optional.of(failure)));
+                                                    Optional.empty())
+                                            : state.get().with(false, Optional.of(failure)));
                         }
                     }));
         });

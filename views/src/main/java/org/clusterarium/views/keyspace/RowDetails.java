@@ -39,9 +39,14 @@ public final class RowDetails {
         words = new KeySpaceWords(language);
     }
 
-    /** @param inside large keys of the slot, if the row is about one */
-    VBox of(Row row, List<LargeKey> inside) {
-        String name = key.isAvailable() ? row.text("key") : "";
+    /**
+     * The content of the column.
+     *
+     * @param inside large keys of the slot, if the row is about one
+     * @param isOfFile whether the row is from a file: it then says nothing about the deployment, and leads to no change of it
+     */
+    VBox of(Row row, List<LargeKey> inside, boolean isOfFile) {
+        String name = key.isAvailable() && !isOfFile ? row.text("key") : "";
         // the server knows the type and size of its key better
         boolean isTold = !name.isEmpty() && !row.text("type").isEmpty();
         Fields fields = new Fields();
@@ -58,7 +63,8 @@ public final class RowDetails {
             key.open(name, database.isEmpty() ? 0 : Integer.parseInt(database));
             content.getChildren().add(keyView);
         }
-        content.getChildren().addAll(aboutSlot.apply(row));
+        content.getChildren()
+                .addAll(isOfFile ? List.of(Parts.paragraph(texts.get("ofFile"), "muted")) : aboutSlot.apply(row));
         return content;
     }
 

@@ -114,6 +114,12 @@ public final class MomentViewModel {
                 .isPresent();
     }
 
+    /** The deployment as questions name it: "shop (PROD)" for production, otherwise its name. Empty before one is chosen. */
+    public String labelledName() {
+        String name = deployment.get().map(Deployment::name).orElse("");
+        return isProduction() ? name + " (" + ConnectionLabel.PROD + ")" : name;
+    }
+
     /** Numbers of the shards at the moment: by them every view colours nodes and slots. */
     public ShardNumbering shards() {
         return shardsAt(snapshot.get().timeMicros());

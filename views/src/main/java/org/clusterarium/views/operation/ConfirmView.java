@@ -11,17 +11,21 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** Asks for the name of the deployment before something that could hurt. Esc leaves it. */
+/** Names the plan and the deployment before something that could hurt. Esc leaves it. */
 public final class ConfirmView extends StackPane {
     private final OperationsViewModel model;
     private final Messages texts;
+    private final Label title = Parts.paragraph("", "operation-dialog-title");
+    private final Label what = Parts.paragraph("");
     private final VBox reasons = new VBox();
     private final Label question = new Label();
     private final TextField name = new TextField();
+    private final Button cancel;
     private final Button confirm;
     private final Subscription subscription;
 
@@ -31,26 +35,25 @@ public final class ConfirmView extends StackPane {
         setId("operation-confirm");
         getStyleClass().add("operation-veil");
         Parts.style(this, ConfirmView.class, "Operation.css");
-        Label title = Parts.label(texts.get("confirm.title"), "operation-dialog-title");
         Dialogs.announce(this, title);
         question.setLabelFor(name);
         question.setWrapText(true);
         name.setId("operation-confirm-name");
         name.textProperty().bindBidirectional(model.typed());
-        Button cancel = Parts.shrinkingButton("operation-confirm-cancel", texts.get("confirm.cancel"), model::decline);
+        cancel = Parts.shrinkingButton("operation-confirm-cancel", texts.get("confirm.cancel"), model::decline);
         confirm = Parts.shrinkingButton("operation-confirm-go", texts.get("confirm.go"), model::confirm, "danger");
         HBox buttons = Parts.row("operation-dialog-buttons", cancel, confirm);
-        getChildren().setAll(Parts.column("operation-dialog", title, reasons, question, name, buttons));
+        getChildren().setAll(Parts.column("operation-dialog", title, what, reasons, question, name, buttons));
         Dialogs.onEscape(this, model::decline);
         Dialogs.onEnter(this, name::equals, model::confirm);
         subscription = Subscription.combine(
                 model.asking().subscribe(this::show),
-                model.typed().subscribe(text -> confirm.setDisable(!model.isTyped())));
+                model.typed().subscribe(text -> confirm.setDisable(!model.canConfirm())));
     }
 
-    /** Where the name is typed; for a dialog that was put into the window when it was needed first. */
+    /** Where the name is typed, or else to Cancel: a key that is held down must not answer the question. */
     public void takeFocus() {
-        name.requestFocus();
+        (name.isVisible() ? name : cancel).requestFocus();
     }
 
     public void dispose() {
@@ -61,6 +64,7 @@ public final class ConfirmView extends StackPane {
     private void show(Optional<Confirmation> asking) {
         setVisible(asking.isPresent());
         asking.ifPresent(wanted -> {
+            describe(wanted);
             List<Node> why = new ArrayList<>();
             if (wanted.production()) {
                 why.add(reason(texts.get("confirm.production", wanted.deployment())));
@@ -70,9 +74,28 @@ public final class ConfirmView extends StackPane {
             }
             reasons.getChildren().setAll(why);
             question.setText(texts.get("confirm.question", wanted.deployment()));
-            confirm.setDisable(true);
-            name.requestFocus();
+            Parts.show(question, wanted.needsName());
+            Parts.show(name, wanted.needsName());
+            confirm.setDisable(!model.canConfirm());
+            takeFocus();
         });
+    }
+
+    private void describe(Confirmation wanted) {
+        Plan plan = wanted.plan();
+        OperationWords words = new OperationWords(
+                texts,
+                id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm));
+        title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
+        // the steps of an operation that was left say nothing about what remains of it
+        Parts.showText(
+                what,
+                wanted.verb() == Confirmation.Verb.APPLY
+                        ? texts.get(
+                                "confirm.steps",
+                                words.step(plan.steps().getFirst()),
+                                plan.steps().size() - 1)
+                        : "");
     }
 
     private static Label reason(String text) {

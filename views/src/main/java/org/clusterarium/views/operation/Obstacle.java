@@ -18,6 +18,8 @@ public enum Obstacle {
     LEFT_BEHIND,
     /** The plan no longer fits the cluster. */
     STALE,
+    /** The user has not accepted a harm of the plan. */
+    UNACCEPTED,
     NOTHING_STAGED,
     /** The cluster is being looked at. */
     LOOKING;

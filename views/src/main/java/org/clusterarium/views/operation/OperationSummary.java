@@ -112,6 +112,11 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
         return phase() == OperationPhase.DONE || phase() == OperationPhase.CANCELLED;
     }
 
+    /** Whether all steps are done, but the servers have not confirmed the result. */
+    boolean isInDoubt() {
+        return phase() == OperationPhase.DONE && !progress.state().isVerified();
+    }
+
     /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner. */
     public boolean canBeTakenBack() {
         return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)

@@ -1,6 +1,8 @@
 package org.clusterarium.views.operation;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -13,16 +15,22 @@ import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.operation.Confirmation.Verb;
 
 /**
  * Everything about changing the deployment shown: the staged plan, the drag that adds to it, what it takes to apply it, the operation under
  * way, and those that were left. Belongs to the window's thread and needs no toolkit.
  */
 public final class OperationsViewModel {
+    /** So long a typed name holds for further plans, in microseconds. */
+    static final long TYPED_MICROS = 300_000_000;
+
     private final MomentViewModel moment;
     private final LatestRequest start;
     private final StagedPlanViewModel staged;
@@ -33,6 +41,8 @@ public final class OperationsViewModel {
     private final ReadOnlyObjectWrapper<Optional<Confirmation>> asking = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty typed = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper starting = new ReadOnlyBooleanWrapper();
+    private final Set<Harm> accepted = EnumSet.noneOf(Harm.class);
+    private long typedUntilMicros;
 
     public OperationsViewModel(MomentViewModel moment, SelectionViewModel selection, Executor windowThread) {
         this.moment = moment;
@@ -45,8 +55,10 @@ public final class OperationsViewModel {
             start.cancel();
             starting.set(false);
             asking.set(Optional.empty());
+            typedUntilMicros = 0;
             drag.cancel();
         });
+        staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> accepted.clear());
     }
 
     public StagedPlanViewModel staged() {
@@ -70,7 +82,7 @@ public final class OperationsViewModel {
         return pace;
     }
 
-    /** The question that must be answered by typing; empty while nothing is asked. */
+    /** The question that must be answered; empty while nothing is asked. */
     public ReadOnlyObjectProperty<Optional<Confirmation>> asking() {
         return asking.getReadOnlyProperty();
     }
@@ -111,57 +123,90 @@ public final class OperationsViewModel {
             if (staged.looking().get()) {
                 return Optional.of(Obstacle.LOOKING);
             }
-            return staged.staged().get().orElseThrow().staleness().isBlocking()
-                    ? Optional.of(Obstacle.STALE)
-                    : Optional.empty();
+            StagedPlan plan = staged.staged().get().orElseThrow();
+            if (plan.staleness().isBlocking()) {
+                return Optional.of(Obstacle.STALE);
+            }
+            return accepted.containsAll(plan.harms()) ? Optional.empty() : Optional.of(Obstacle.UNACCEPTED);
         });
     }
 
-    /** Begins the staged plan; asks for the deployment's name first where it is production, or data could be lost. */
+    /** Accepts a harm of the staged plan, or takes that back. Another plan needs a new consent. */
+    public void accept(Harm harm, boolean isAccepted) {
+        if (isAccepted) {
+            accepted.add(harm);
+        } else {
+            accepted.remove(harm);
+        }
+    }
+
+    boolean isAccepted(Harm harm) {
+        return accepted.contains(harm);
+    }
+
+    /** Begins the staged plan; asks first where it is production, or data could be lost. */
     public void apply() {
         if (toApply().isPresent() || starting.get()) {
             return;
         }
-        boolean dangerous = staged.staged().get().orElseThrow().isDangerous();
-        confirmed(dangerous, this::begin);
+        StagedPlan plan = staged.staged().get().orElseThrow();
+        confirmed(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
     }
 
     /** Goes on with an operation that was left. */
     public void resume(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
-            confirmed(false, () -> left.resume(operation, pace.get()));
+            confirmed(
+                    Verb.RESUME, operation.state().operation().plan(), false, () -> left.resume(operation, pace.get()));
         }
     }
 
     /** Takes an operation that was left back. */
     public void rollBack(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
-            confirmed(false, () -> left.rollBack(operation, pace.get()));
+            confirmed(
+                    Verb.ROLL_BACK,
+                    operation.state().operation().plan(),
+                    false,
+                    () -> left.rollBack(operation, pace.get()));
         }
     }
 
-    private void confirmed(boolean dangerous, Runnable action) {
-        Optional<Deployment> deployment = moment.deployment().get();
+    private void confirmed(Verb verb, Plan plan, boolean dangerous, Runnable action) {
+        Deployment deployment = moment.deployment().get().orElseThrow();
         boolean production = moment.isProduction();
         if (production || dangerous) {
+            // an undo is often urgent, and a name that is typed all the time is typed without reading
+            boolean isUndo = verb == Verb.ROLL_BACK || plan.kind() == Plan.PlanKind.UNDO;
+            boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= typedUntilMicros);
             typed.set("");
-            asking.set(deployment.map(known -> new Confirmation(known.name(), production, dangerous, action)));
+            asking.set(Optional.of(
+                    new Confirmation(verb, plan, deployment.name(), production, dangerous, needsName, action)));
         } else {
             action.run();
         }
     }
 
-    /** Whether the name was typed as asked. */
-    public boolean isTyped() {
+    /** The user has just typed the name of the deployment, here or to switch its mode. */
+    public void nameWasTyped() {
+        moment.deployment().get().ifPresent(shown -> typedUntilMicros = shown.nowMicros() + TYPED_MICROS);
+    }
+
+    /** Whether the name was typed as asked, or need not be. */
+    public boolean canConfirm() {
         return asking.get()
-                .filter(question -> question.deployment().equals(typed.get().strip()))
+                .filter(question -> !question.needsName()
+                        || question.deployment().equals(typed.get().strip()))
                 .isPresent();
     }
 
-    /** Does what was asked about if the name was typed. */
+    /** Does what was asked about if {@link #canConfirm()}. */
     public void confirm() {
-        if (isTyped()) {
+        if (canConfirm()) {
             Confirmation question = asking.get().orElseThrow();
+            if (question.needsName()) {
+                nameWasTyped();
+            }
             asking.set(Optional.empty());
             question.action().run();
         }

@@ -52,13 +52,12 @@ final class RunningLine extends HBox {
         getChildren().add(status);
     }
 
-    /** @param isOver whether what has not begun never will */
-    void show(OperationSummary.Line line, boolean isOver) {
-        boolean isLeftOut = isOver && line.status() == StepStatus.PENDING;
+    void show(OperationSummary.Line line, OperationSummary operation) {
+        boolean isLeftOut = operation.isOver() && line.status() == StepStatus.PENDING;
         status.setText(words.get(
                 isLeftOut ? "status.leftOut" : "status." + line.status().name().toLowerCase(Locale.ROOT)));
         icon.setIconLiteral(icon(line.status()));
-        Tone tone = tone(line.status());
+        Tone tone = operation.isInDoubt() ? Tone.MUTED : tone(line.status());
         Pill.setTone(this, tone);
         Pill.setTone(bar, tone);
         Pill.setTone(status, tone);

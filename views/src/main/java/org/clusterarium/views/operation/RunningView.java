@@ -3,7 +3,9 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -18,7 +20,9 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -108,8 +112,7 @@ final class RunningView extends VBox {
         Plan plan = operation.progress().state().operation().plan();
         OperationWords words = context.words(plan);
         OperationPhase now = operation.phase();
-        boolean isInDoubt =
-                now == OperationPhase.DONE && !operation.progress().state().isVerified();
+        boolean isInDoubt = operation.isInDoubt();
         Tone tone = isInDoubt ? Tone.WARN : tone(now);
         phase.setText(
                 words.get(isInDoubt ? "phase.unverified" : "phase." + now.name().toLowerCase(Locale.ROOT)));
@@ -224,7 +227,7 @@ final class RunningView extends VBox {
             shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
         }
         if (isDone) {
-            shown.add(verification(words, state));
+            shown.addAll(verification(words, state));
         }
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
@@ -243,16 +246,26 @@ final class RunningView extends VBox {
                 words.get("running.handOver.sentinel.help"))));
     }
 
-    private HBox verification(OperationWords words, OperationState state) {
-        if (!state.isVerified()) {
-            return note(
-                    Tone.WARN,
-                    "mdi2a-alert",
-                    "",
-                    words.get("running.unverified", words.reason(state.doubts().getFirst())));
+    private List<HBox> verification(OperationWords words, OperationState state) {
+        // a value that was not saved is set all the same, but must not hide among the good news
+        Map<Boolean, List<Reason>> isUnsaved = state.checks().stream()
+                .collect(Collectors.partitioningBy(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE));
+        List<HBox> all = new ArrayList<>();
+        if (state.isVerified()) {
+            String checks = words.reasons(isUnsaved.getOrDefault(false, List.of()));
+            all.add(note(Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", checks)));
+        } else {
+            all.add(warning(
+                    words.get("running.unverified", words.reason(state.doubts().getFirst()))));
         }
-        List<String> checks = state.checks().stream().map(words::reason).toList();
-        return note(Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", String.join("; ", checks)));
+        isUnsaved
+                .getOrDefault(true, List.of())
+                .forEach(failed -> all.add(warning(words.get("running.unsaved", words.reason(failed)))));
+        return all;
+    }
+
+    private static HBox warning(String text) {
+        return note(Tone.WARN, "mdi2a-alert", "", text);
     }
 
     private HBox handOver(OperationWords words, PlanStep.HandOver free) {
@@ -310,7 +323,7 @@ final class RunningView extends VBox {
             all.forEach(line -> lines.getChildren().add(new RunningLine(context, plan, line.what())));
         }
         for (int i = 0; i < all.size(); i++) {
-            ((RunningLine) lines.getChildren().get(i)).show(all.get(i), operation.isOver());
+            ((RunningLine) lines.getChildren().get(i)).show(all.get(i), operation);
         }
         int done = (int)
                 all.stream().takeWhile(line -> line.status() == StepStatus.DONE).count();

@@ -1,11 +1,13 @@
 package org.clusterarium.views.operation;
 
+import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanStaleness;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.MoveRates.Estimate;
@@ -50,6 +52,15 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
     /** Whether data can be lost, or it is likely to fail. */
     public boolean isDangerous() {
         return risks(Risk.Level.HIGH) > 0;
+    }
+
+    /** What the user must accept before the plan can be applied. */
+    public List<Harm> harms() {
+        return preview.risks().stream()
+                .flatMap(risk -> Harm.of(risk, plan, picture.topology()).stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     long risks(Risk.Level level) {

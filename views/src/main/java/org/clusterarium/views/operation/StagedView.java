@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.layout.HBox;
@@ -13,6 +14,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;
@@ -73,6 +75,7 @@ final class StagedView extends VBox {
         if (plan.isPresent()) {
             Parts.show(pace, !plan.get().plan().movedSlots().isEmpty());
             List<Node> parts = new ArrayList<>(header(plan.get(), looking));
+            plan.get().harms().forEach(harm -> parts.add(consent(harm)));
             if (!shape.folded().get()) {
                 Region body = new StagedBody(context, plan.get())
                         .arranged(shape.tight().get());
@@ -86,6 +89,15 @@ final class StagedView extends VBox {
         } else {
             getChildren().clear();
         }
+    }
+
+    private CheckBox consent(Harm harm) {
+        CheckBox box = Parts.wrapped(new CheckBox(words.get("staged.harm." + harm)));
+        box.setId("staged-accept-" + harm);
+        box.getStyleClass().add("operation-dialog-reason");
+        box.setSelected(model.isAccepted(harm));
+        box.selectedProperty().subscribe((before, now) -> model.accept(harm, now));
+        return box;
     }
 
     private void tell(SurveyProgress.Counts counts) {

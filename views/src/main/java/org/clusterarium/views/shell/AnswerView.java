@@ -89,7 +89,10 @@ final class AnswerView extends HBox {
             Pill.setTone(icon, mark.tone());
             sign.getChildren().setAll(icon);
             Pill.setTone(state, mark.tone());
-            String reason = words.reason(known, NodeNames.of(moment.snapshot().get()));
+            String reason = words.reason(
+                    known,
+                    NodeNames.of(moment.snapshot().get()),
+                    moment.deployment().get().filter(shown -> moment.live().get()));
             answer.setText(reason.isEmpty() ? words.meaning(now) : reason);
             Hint.explain(state, messages.get("health.help"));
             state.setAccessibleText(state.getText() + ": " + answer.getText());

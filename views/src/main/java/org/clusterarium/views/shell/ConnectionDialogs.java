@@ -38,6 +38,7 @@ final class ConnectionDialogs extends StackPane {
         this.window = window;
         texts = Messages.of(ConnectView.class, "Connect", language);
         modeSwitch = new ModeSwitchViewModel(language);
+        modeSwitch.setOnTyped(window.operations()::nameWasTyped);
         newLab = new NewLabViewModel(window::start);
         setPickOnBounds(false);
         Subscription problems = modeSwitch
@@ -144,6 +145,10 @@ final class ConnectionDialogs extends StackPane {
 
     void openSaved(ConnectionSettings settings) {
         withView().ifPresent(model -> model.openSaved(settings));
+    }
+
+    void askForPassword(ConnectionSettings settings) {
+        withView().ifPresent(model -> model.askForPassword(settings));
     }
 
     /** The connection behind what is shown, if it is one. */

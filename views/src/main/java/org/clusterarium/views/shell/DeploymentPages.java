@@ -121,8 +121,7 @@ final class DeploymentPages {
 
     /** It describes the key of the chosen row, which need not be the one on the page of keys. */
     private static Content slowLog(Context of) {
-        KeyDetailsViewModel key =
-                new KeyDetailsViewModel(of.window().moment(), of.window().windowThread());
+        KeyDetailsViewModel key = of.window().keys().newDetails();
         Content page = investigation(of, "slowlog", new SlowLogSubject(of.language(), now(of), key));
         return new Content(page.view(), page.pulse(), () -> {
             page.dispose().run();
@@ -149,7 +148,7 @@ final class DeploymentPages {
                 "configuration",
                 new ConfigurationSubject(
                         of.language(),
-                        (option, value, nodes, problem) -> window.moment()
+                        (option, value, nodes, rewrite, problem) -> window.moment()
                                 .deployment()
                                 .get()
                                 .flatMap(Deployment::operations)
@@ -157,7 +156,7 @@ final class DeploymentPages {
                                         .whenComplete((plan, failure) -> window.onWindowThread(() -> {
                                             problem.accept(failure == null ? "" : Failures.message(failure));
                                             if (failure == null) {
-                                                window.staged().stage(plan);
+                                                window.staged().stage(rewrite ? plan : plan.withoutRewrite());
                                             }
                                         })))));
     }
@@ -166,7 +165,7 @@ final class DeploymentPages {
         WindowViewModel window = of.window();
         HotKeysViewModel hotKeys =
                 new HotKeysViewModel(window.moment(), window.windowThread(), new Reporter(of.language())::hotKeys);
-        KeyDetailsViewModel key = new KeyDetailsViewModel(window.moment(), window.windowThread());
+        KeyDetailsViewModel key = window.keys().newDetails();
         KeySpaceView view = new KeySpaceView(
                 window.keySpace(),
                 hotKeys,

@@ -43,6 +43,11 @@ record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements F
     }
 
     @Override
+    public void askForPassword(ConnectionSettings settings) {
+        dialogs.askForPassword(settings);
+    }
+
+    @Override
     public void copy(ConnectionSettings settings) {
         dialogs.copy(settings);
     }

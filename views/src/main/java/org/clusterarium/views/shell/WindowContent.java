@@ -33,6 +33,7 @@ final class WindowContent extends StackPane {
     private final Messages messages;
     private final TopBarView topBar;
     private final EmptyNodesBar emptyNodes;
+    private final PasswordBar password;
     private final LabControl lab;
     private final StackPane body = new StackPane();
     private final NoticeView notice;
@@ -75,6 +76,7 @@ final class WindowContent extends StackPane {
 
         page.getStyleClass().add("window-page");
         emptyNodes = new EmptyNodesBar(window, messages, wizards::create);
+        password = new PasswordBar(dialogs, messages);
         page.setTop(top());
         // the Tab key visits the parts in the order in which they were added
         page.setCenter(body);
@@ -112,7 +114,7 @@ final class WindowContent extends StackPane {
     }
 
     private VBox top() {
-        VBox top = new VBox(topBar, emptyNodes);
+        VBox top = new VBox(topBar, emptyNodes, password);
         if (Keys.isMac()) {
             top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
         }
@@ -221,6 +223,7 @@ final class WindowContent extends StackPane {
 
     void pulse(long elapsedWallMicros) {
         focus.pulse();
+        password.pulse(window.page().get() instanceof Page.Watching);
         window.lesson().pulse(elapsedWallMicros);
         window.experiment().pulse(elapsedWallMicros);
         window.missed().pulse(elapsedWallMicros);

@@ -88,6 +88,8 @@ public final class Evidence {
             case ServerFinding.NoSpareReplica f -> List.of(f.master());
             case ServerFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
             case ServerFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
+            case ServerFinding.ReadOnly f -> f.masters();
+            case ServerFinding.WritesDenied f -> f.masters();
             case ServerFinding.HostnamesMissing f -> f.nodes();
             case ServerFinding.ClientsAlmostFull f -> List.of(f.node());
             case ServerFinding.ReplicaMissing f -> List.of();

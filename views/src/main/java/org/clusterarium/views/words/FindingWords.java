@@ -277,6 +277,8 @@ public final class FindingWords {
             case ServerFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
             case ServerFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
             case ServerFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
+            case ServerFinding.ReadOnly f -> of(nodes(f.masters()));
+            case ServerFinding.WritesDenied f -> of(nodes(f.masters()));
             case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));
             case ServerFinding.ClientsAlmostFull f -> of(node(f.node()));
             case ServerFinding.ImportRepeats f ->

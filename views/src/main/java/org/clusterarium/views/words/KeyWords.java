@@ -7,6 +7,7 @@ import java.util.Map;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
+import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.keyspace.KeyType;
@@ -101,6 +102,21 @@ public final class KeyWords {
                 refused.details().stream()
                         .map(detail -> detail instanceof Integer slot ? quantities.count(slot) : detail)
                         .toArray());
+    }
+
+    /** A change as an order, without a full stop, such as "Delete cart:1". */
+    public String action(KeyId key, KeyChange change) {
+        return switch (change) {
+            case KeyChange.Expire expire -> texts.get("action.expire", key.name());
+            case KeyChange.ExpireAt expire -> texts.get("action.expire", key.name());
+            case KeyChange.Rename rename -> texts.get("action.rename", key.name(), rename.name());
+            case KeyChange.Delete delete ->
+                texts.get(delete.isFinal() ? "action.destroy" : "action.delete", key.name());
+            case KeyChange.Restore restore -> texts.get("action.restore", key.name());
+            case KeyChange.Put put when put.type() == KeyType.STRING -> texts.get("action.replace", key.name());
+            case KeyChange.Put put ->
+                texts.get(put.after().isEmpty() ? "action.remove" : "action.put", key.name(), put.name());
+        };
     }
 
     /** What a change has done. */

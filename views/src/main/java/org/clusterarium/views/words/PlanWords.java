@@ -84,6 +84,7 @@ public final class PlanWords {
             case PlanStep.Failover failover -> "." + failover.mode();
             case PlanStep.DeleteCopies copies -> copies.differing() ? ".differing" : "";
             case PlanStep.DropCopies copies -> copies.all() ? ".all" : "";
+            case PlanStep.Configure set -> set.rewrite() ? "" : ".unsaved";
             case PlanStep.Reset reset -> reset.hard() ? ".hard" : ".soft";
             case PlanStep.ImportKeys keys -> (keys.copy() ? ".copy" : ".move") + (keys.replace() ? ".replace" : "");
             case PlanStep.RestoreData restore -> restore.withoutModules() ? ".withoutModules" : "";

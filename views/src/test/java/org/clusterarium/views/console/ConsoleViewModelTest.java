@@ -170,8 +170,9 @@ class ConsoleViewModelTest {
         console.enter("HGETALL k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1");
         assertThat(new ConsoleWords(Locale.ENGLISH)
-                        .question((State.Asking) console.state().get()))
-                .startsWith("The value takes 4.0 MiB.");
+                        .question((State.Asking) console.state().get(), "shop (PROD)"))
+                .startsWith("The value takes 4.0 MiB.")
+                .contains("HGETALL", "shop (PROD)");
         console.agree();
         console.enter("GET k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1", "HGETALL to 1", "GET to 1");

@@ -86,6 +86,15 @@ final class SampleKeys implements KeyService {
                 yield CompletableFuture.completedStage(new KeyChange.Done(
                         key, Optional.of(new KeyChange.Put(put.type(), put.name(), put.after(), put.before(), 0))));
             }
+            case KeyChange.Delete delete -> {
+                KeyChange back = new KeyChange.Restore(NodeReply.Text.of(values.remove(key.name())), KeyChange.NEVER);
+                yield CompletableFuture.completedStage(new KeyChange.Done(key, Optional.of(back)));
+            }
+            case KeyChange.Restore restore -> {
+                values.put(key.name(), restore.dump().exact());
+                yield CompletableFuture.completedStage(
+                        new KeyChange.Done(key, Optional.of(new KeyChange.Delete(false))));
+            }
             default -> CompletableFuture.failedStage(new KeyRefusedException(KeyProblem.READ_ONLY));
         };
     }

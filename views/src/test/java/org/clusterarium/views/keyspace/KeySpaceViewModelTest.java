@@ -2,6 +2,7 @@ package org.clusterarium.views.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,6 +54,19 @@ class KeySpaceViewModelTest {
 
         page.read(new KeyOrigin.Files(List.of("other.rdb")));
         assertThat(before()).as("other keys").isEmpty();
+    }
+
+    @Test
+    void keysOfAFileStayKeysOfAFileUntilTheServersWereRead() {
+        connect();
+        servers.read(keys(7, ""));
+        page.read(new KeyOrigin.Files(List.of("other.rdb")));
+        List<Boolean> ofFiles = new ArrayList<>();
+        page.state().subscribe(state -> ofFiles.add(state.isOfFiles()));
+
+        page.read(REPLICAS);
+
+        assertThat(ofFiles).as("before, during and after the reading").containsExactly(true, true, false);
     }
 
     @Test

@@ -160,6 +160,21 @@ class OperationPicturesTest {
     }
 
     @Test
+    void aResultThatIsNotVerifiedHasNothingGreen() {
+        picture("operation-unverified-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
+            window.staged().stageSlots(SlotSet.ofSlots(List.of(11_000)), HOST01_6381);
+            window.operations().apply();
+            port.finishSteps(
+                    port.current().orElseThrow().state().operation().steps().size());
+            window.operations().running().pulse(1_000_000);
+            strip().applyCss();
+            assertThat(((Labeled) strip().lookup("#operation-phase")).getText()).isEqualTo("DONE, NOT VERIFIED");
+            assertThat(strip().lookupAll(".operation-line")).isNotEmpty();
+            assertThat(strip().lookupAll("*:ok")).isEmpty();
+        });
+    }
+
+    @Test
     void handedOverLight() {
         picture("operation-handover-light", Theme.LIGHT, Locale.ENGLISH, 100, window -> {
             Plan plan = MaintenancePlanner.plan(

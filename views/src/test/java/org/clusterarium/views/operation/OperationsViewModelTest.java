@@ -16,6 +16,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
@@ -24,6 +25,8 @@ import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OperationsViewModelTest {
     private static final SlotSet SOME = SlotSet.of(new SlotRange(11_000, 11_099));
@@ -77,6 +80,59 @@ class OperationsViewModelTest {
         operations.typed().set(" shop ");
         operations.confirm();
         assertThat(port.started()).hasSize(1);
+    }
+
+    @Test
+    void productionStillAsksButNotForANameThatWasJustTyped() {
+        connect(ConnectionLabel.PROD).switchMode(ConnectionMode.OPERATE, "shop");
+        operations.nameWasTyped();
+        operations.staged().stageSlots(SOME, HOST01_6381);
+
+        operations.apply();
+        assertThat(port.started()).isEmpty();
+        assertThat(operations.canConfirm()).isTrue();
+
+        connect(ConnectionLabel.PROD).switchMode(ConnectionMode.OPERATE, "shop");
+        operations.staged().stageSlots(SOME, HOST01_6381);
+        operations.apply();
+        assertThat(operations.asking().get().orElseThrow().needsName())
+                .as("for another connection")
+                .isTrue();
+    }
+
+    @Test
+    void anUndoInProductionAsksWithoutTheName() {
+        connect(ConnectionLabel.PROD).switchMode(ConnectionMode.OPERATE, "shop");
+        operations.staged().stage(setting(PlanKind.UNDO, "hz", "10"));
+
+        operations.apply();
+        assertThat(port.started()).isEmpty();
+        operations.confirm();
+
+        assertThat(port.started()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maxmemory, 1, 2, EVICT", "min-replicas-to-write, 8, 9, STOP_WRITES"})
+    void aHarmNeedsItsOwnConsentForEachPlan(String option, String first, String second, Harm harm) {
+        connect(ConnectionLabel.DEV).switchMode(ConnectionMode.OPERATE, "");
+        operations.staged().stage(setting(PlanKind.CONFIGURE, option, first));
+        operations.accept(Harm.LOSE_WRITES, true);
+        operations.apply();
+        assertThat(operations.toApply()).contains(Obstacle.UNACCEPTED);
+        assertThat(operations.asking().get()).isEmpty();
+
+        operations.accept(harm, true);
+        assertThat(operations.toApply()).isEmpty();
+
+        operations.staged().stage(setting(PlanKind.CONFIGURE, option, second));
+        assertThat(operations.toApply()).contains(Obstacle.UNACCEPTED);
+    }
+
+    private Plan setting(PlanKind kind, String option, String value) {
+        DeploymentIdentity cluster =
+                DeploymentIdentity.of(moment.snapshot().get().topology());
+        return new Plan(kind, cluster, List.of(), List.of(new PlanStep.Configure(HOST01_6381, option, value, "0")));
     }
 
     @Test

@@ -52,6 +52,10 @@ final class ConfigureStep extends NodeStep {
     }
 
     private void rewrite() {
+        if (!step.rewrite()) {
+            complete();
+            return;
+        }
         ask(step.node(), ServerRole.REMEMBER, reply -> {
             saved = List.of(Verification.passed(
                     reply.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE, 1L));

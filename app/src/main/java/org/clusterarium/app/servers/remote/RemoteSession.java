@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
@@ -85,6 +86,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private volatile Optional<EventLog> events = Optional.empty();
     private volatile Tunnel historyWay = Tunnel.NONE;
     private volatile long drawnNanos = System.nanoTime() - HIDDEN_NANOS;
+    private volatile BooleanSupplier migrating = () -> false;
     private volatile PastEvents past = PastEvents.NONE;
     private volatile Optional<History> history = Optional.empty();
 
@@ -338,6 +340,16 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         noticed.forEach(all::add);
         all.sort(Comparator.comparing(Permission::purpose).thenComparing(Permission::command));
         return all;
+    }
+
+    /** @param answer of {@link #isMigrating()}; any thread may ask it */
+    public void setMigrating(BooleanSupplier answer) {
+        migrating = answer;
+    }
+
+    @Override
+    public boolean isMigrating() {
+        return migrating.getAsBoolean();
     }
 
     @Override

@@ -117,7 +117,9 @@ public final class Inspector {
     public ClusterSurvey of(List<NodeObservation> answers, Map<NodeId, String> hosts, Set<Measure> measures) {
         List<NodeView> views = MemberViews.of(answers);
         if (views.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
+            boolean isLockedOut =
+                    troubles.now().stream().anyMatch(trouble -> trouble.kind().isOfLogin());
+            throw new RefusedException(isLockedOut ? PlanObstacle.NO_LOGIN : PlanObstacle.NO_NODE_ANSWERS);
         }
         ClusterTopology merged = MergedView.of(views);
         SlotSet inQuestion = merged.has(Capability.SLOTS)
@@ -275,8 +277,15 @@ public final class Inspector {
         }
         // both need the same rights, and each refusal is noted in the server's ACL LOG
         if (!configuration.isEmpty()) {
-            String users = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).getFirst().items().stream()
+            List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).getFirst().items().stream()
                     .flatMap(user -> user.name().stream())
+                    .toList();
+            if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {
+                configuration.put(
+                        WriteCheck.READ_ONLY_AND_WRITTEN,
+                        Boolean.toString(MasterProbes.hasDeniedWrites(questions, node)));
+            }
+            String users = all.stream()
                     // a migration creates its users again after a failover
                     .filter(user -> !MigrationUsers.contains(user))
                     .collect(Collectors.joining(" "));

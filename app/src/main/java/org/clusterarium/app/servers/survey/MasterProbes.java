@@ -3,6 +3,7 @@ package org.clusterarium.app.servers.survey;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +56,9 @@ public final class MasterProbes {
     /** While servers move slots by themselves, or delete what they gave away, keys are hidden on purpose. */
     private static final List<String> AT_WORK =
             List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
+
+    /** So long a refused write shows that a client still tries to write. */
+    private static final double DENIED_SECONDS = 60;
 
     private MasterProbes() {}
 
@@ -118,6 +122,30 @@ public final class MasterProbes {
         Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
         all.addAll(known);
         return all;
+    }
+
+    /** Whether the ACL of a server has refused a command that writes within the last minute. False also if the server does not tell. */
+    static boolean hasDeniedWrites(NodeQueries questions, NodeAddress node) {
+        List<NodeCommand> aboutDenied =
+                questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).getFirst().items().stream()
+                        .map(NodeReply::fields)
+                        .filter(entry ->
+                                field(entry, "reason").equals("command") && isRecent(field(entry, "age-seconds")))
+                        .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
+                        .toList();
+        // the flags of a command are the only list in its description that can hold this word
+        return questions.ask(node, aboutDenied).stream()
+                .flatMap(reply -> reply.items().stream())
+                .flatMap(description -> description.items().stream())
+                .anyMatch(part -> part.items().contains(NodeReply.Text.of("write")));
+    }
+
+    private static String field(Map<String, NodeReply> entry, String name) {
+        return entry.getOrDefault(name, new NodeReply.Nothing()).name().orElse("");
+    }
+
+    private static boolean isRecent(String seconds) {
+        return seconds.matches("[0-9]+(\\.[0-9]+)?") && Double.parseDouble(seconds) < DENIED_SECONDS;
     }
 
     private static boolean has(NodeQueries questions, NodeAddress node, Pattern sign, String command, String argument) {

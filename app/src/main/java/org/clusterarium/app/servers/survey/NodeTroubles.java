@@ -17,9 +17,6 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Keeps which nodes give no usable answer, why and since when, and which commands were denied to this user. */
 public final class NodeTroubles implements ExchangeListener {
-    private static final Set<TroubleKind> LOGIN =
-            Set.of(TroubleKind.PASSWORD_NEEDED, TroubleKind.WRONG_PASSWORD, TroubleKind.PASSWORD_NOT_WANTED);
-
     private final LongSupplier nowMicros;
     private final Map<NodeAddress, Trouble> troubles = new ConcurrentHashMap<>();
     private final Set<String> denied = new ConcurrentSkipListSet<>();
@@ -40,7 +37,7 @@ public final class NodeTroubles implements ExchangeListener {
         return nodes.stream()
                 .filter(node -> {
                     Trouble trouble = troubles.get(node.withoutBus());
-                    return trouble == null || LOGIN.contains(trouble.kind());
+                    return trouble == null || trouble.kind().isOfLogin();
                 })
                 .toList();
     }
@@ -49,7 +46,7 @@ public final class NodeTroubles implements ExchangeListener {
     public Optional<Trouble> ofLogin(List<NodeAddress> nodes) {
         return nodes.stream()
                 .map(node -> troubles.get(node.withoutBus()))
-                .filter(trouble -> trouble != null && LOGIN.contains(trouble.kind()))
+                .filter(trouble -> trouble != null && trouble.kind().isOfLogin())
                 .findFirst();
     }
 

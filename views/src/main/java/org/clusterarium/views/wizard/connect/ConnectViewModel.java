@@ -116,6 +116,14 @@ public final class ConnectViewModel {
         openFilled(settings, settings.name(), () -> edited = settings.name());
     }
 
+    /** Opens the dialog at the password of a connection whose servers do not let the user in. */
+    public void askForPassword(ConnectionSettings settings) {
+        openFilled(settings, settings.name(), () -> {
+            edited = settings.name();
+            onPasswordNeeded.run();
+        });
+    }
+
     /** Opens the dialog for a new connection that begins as a copy. */
     public void copy(ConnectionSettings settings) {
         openFilled(settings.withName(texts.get("copy", settings.name())), settings.name(), () -> {});

@@ -22,6 +22,7 @@ public final class ModeSwitchViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<String> problem = new ReadOnlyObjectWrapper<>("");
     private final StringProperty typed = new SimpleStringProperty("");
+    private Runnable onTyped = () -> {};
 
     public ModeSwitchViewModel(Locale language) {
         texts = Messages.of(ModeSwitchViewModel.class, "Connect", language);
@@ -40,6 +41,11 @@ public final class ModeSwitchViewModel {
 
     public StringProperty typed() {
         return typed;
+    }
+
+    /** Called when the user has typed the right name. */
+    public void setOnTyped(Runnable action) {
+        onTyped = action;
     }
 
     /** Switches, or asks for the name first. */
@@ -69,6 +75,9 @@ public final class ModeSwitchViewModel {
     private void switchTo(RemoteConnection connection, ConnectionMode mode, String confirmation) {
         try {
             connection.switchMode(mode, confirmation);
+            if (!confirmation.isEmpty()) {
+                onTyped.run();
+            }
             problem.set("");
             asking.set(Optional.empty());
         } catch (IllegalArgumentException e) {

@@ -1,0 +1,47 @@
+package org.clusterarium.model.preview;
+
+import java.util.Optional;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** What no undo repairs. The user must accept each kind by itself: with an option of the command, or with a check box in the window. */
+public enum Harm {
+    /** Servers refuse writes, or all commands. */
+    STOP_WRITES,
+    /** A planned failover can lose acknowledged writes. */
+    LOSE_WRITES,
+    /** A master has too little memory for its keys. */
+    EVICT;
+
+    /**
+     * The harm that a risk of a plan announces; empty for risks that need no consent of their own.
+     *
+     * @param before the deployment before the plan
+     */
+    public static Optional<Harm> of(Risk risk, Plan plan, ClusterTopology before) {
+        return switch (risk) {
+            case Risk.WritesStop stop -> Optional.of(STOP_WRITES);
+            case Risk.WritesNotPaused unpaused -> Optional.of(LOSE_WRITES);
+            case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
+            case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
+            // if a master is dead, any heir is better than none
+            case Risk.Memory memory
+            when plan.moves().isEmpty() && hasUsableMaster(memory.target(), before) -> Optional.of(EVICT);
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean isOfMemory(SettingEffect effect) {
+        return effect == SettingEffect.MEMORY_FULL || effect == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
+    }
+
+    private static boolean hasUsableMaster(NodeId replica, ClusterTopology topology) {
+        return topology.node(replica)
+                .flatMap(ClusterNode::masterId)
+                .flatMap(topology::node)
+                .filter(ClusterNode::isUsable)
+                .isPresent();
+    }
+}

@@ -1,0 +1,24 @@
+package org.clusterarium.views.key;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.key.KeyDetailsViewModel.Made;
+
+/** The changes of keys that the user has made and not undone, until the program ends. They hold values, so they are never written to a file. */
+final class KeyEdits {
+    private final Map<Object, List<Made>> byServers = new HashMap<>();
+
+    /** The newest first. The caller may change the list. A connection keeps it when it is opened again or renamed, but not when it leads elsewhere. */
+    List<Made> of(Deployment deployment) {
+        Object servers = deployment
+                .remote()
+                .map(RemoteConnection::settings)
+                .<Object>map(settings -> List.of(settings.seeds(), settings.ssh()))
+                .orElseGet(deployment::name);
+        return byServers.computeIfAbsent(servers, first -> new ArrayList<>());
+    }
+}
