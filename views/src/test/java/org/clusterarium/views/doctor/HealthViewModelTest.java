@@ -2,6 +2,15 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import java.time.ZoneOffset;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.ServerFinding;
+import org.clusterarium.model.check.Finding;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +55,17 @@ class HealthViewModelTest {
                 .reason(
                         health.standing().get().orElseThrow(),
                         NodeNames.of(moment.snapshot().get()));
+    }
+
+    @Test
+    void aReadOnlySideIsNeitherHealthyNorAnnouncedWork() {
+        Finding closed = new ServerFinding.ReadOnly(List.of(SampleDeployment.HOST01_6381));
+        Health judged = Health.of(List.of(closed), Health.Circumstances.USUAL);
+        Standing standing = new Standing(judged, Allowance.NONE, false, OptionalLong.empty());
+
+        assertThat(judged.state()).isEqualTo(HealthState.MAINTENANCE);
+        assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(DeploymentSnapshot.EMPTY)))
+                .startsWith("Read-only since the switch");
     }
 
     @Test
