@@ -3,6 +3,7 @@ package org.clusterarium.app.window;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Timeout;
 import java.util.concurrent.TimeUnit;
@@ -99,7 +100,7 @@ class DroppedStepsTest {
             Eventually.isTrue("the spare takes a key", () -> on.send(SPARE, "SET " + KEY + " 1").isOk());
             return new PlanStep.DropCopies(on.id(SPARE), true, List.of(on.id(0), on.id(1), on.id(2)));
         }),
-        CONFIGURE(PlanStep.Configure.class, "CONFIG SET", on -> new PlanStep.Configure(on.id(0), "hz", "20", "10", true)),
+        CONFIGURE(PlanStep.Configure.class, "CONFIG SET", on -> new PlanStep.Configure(on.id(0), "hz", "20", "10", true, true)),
         SHUTDOWN(PlanStep.Shutdown.class, "SHUTDOWN", on -> new PlanStep.Shutdown(on.id(REPLICA)));
 
         private final Class<?> kind;
@@ -193,15 +194,24 @@ class DroppedStepsTest {
         assertThat(honest.said()).contains("[OK]");
     }
 
+    /** Two servers that start at the same time could choose the same free port. */
+    private static synchronized <T> T alone(Supplier<T> start) {
+        return start.get();
+    }
+
+    private static RealRedis server(String... options) {
+        return alone(() -> RealRedis.start(options));
+    }
+
     private static RealCluster cluster(int replicas) {
-        return RealCluster.start(3, replicas, "--cluster-node-timeout", "15000");
+        return alone(() -> RealCluster.start(3, replicas, "--cluster-node-timeout", "15000"));
     }
 
     @ParameterizedTest
     @EnumSource
     void inACluster(InCluster row, @TempDir Path folder) throws Exception {
         try (RealCluster cluster = cluster(1);
-                RealRedis spare = RealRedis.start("--cluster-enabled", "yes")) {
+                RealRedis spare = server("--cluster-enabled", "yes")) {
             Servers servers = new Servers(cluster, Stream.concat(cluster.addresses().stream(), Stream.of(spare.address())).toList());
             PlanStep step = row.step.apply(servers);
             Path file = folder.resolve("plan");
@@ -215,12 +225,11 @@ class DroppedStepsTest {
     @ParameterizedTest
     @EnumSource
     void withASentinel(WithSentinel row, @TempDir Path folder) throws Exception {
-        try (RealRedis master = RealRedis.start();
+        try (RealRedis master = server();
                 RealRedis replica = replicaOf(master);
                 RealRedis second = replicaOf(master);
-                RealRedis other = RealRedis.start();
-                RealRedis sentinel = RealRedis.startSentinel(Files.writeString(
-                        folder.resolve("sentinel.conf"), "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n"))) {
+                RealRedis other = server();
+                RealRedis sentinel = sentinelOf(master, folder)) {
             Eventually.isTrue("the Sentinel has watched both replicas for a while", () -> send(sentinel.address(), "SENTINEL REPLICAS shop").items().stream()
                     .filter(one -> Long.parseLong(one.fields().get("role-reported-time").exact()) > 2_000).count() == 2);
 
@@ -228,15 +237,20 @@ class DroppedStepsTest {
         }
     }
 
+    private static RealRedis sentinelOf(RealRedis master, Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("sentinel.conf"), "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n");
+        return alone(() -> RealRedis.startSentinel(file));
+    }
+
     private static RealRedis replicaOf(RealRedis master) {
-        RealRedis replica = RealRedis.start("--replicaof", "127.0.0.1", Integer.toString(master.address().port()));
+        RealRedis replica = server("--replicaof", "127.0.0.1", Integer.toString(master.address().port()));
         Eventually.isTrue("the replica follows", () -> send(replica.address(), "INFO").exact().contains("master_link_status:up"));
         return replica;
     }
 
     @Test
     void aDetach(@TempDir Path folder) throws Exception {
-        try (RealRedis master = RealRedis.start();
+        try (RealRedis master = server();
                 RealRedis replica = replicaOf(master)) {
             assertOkOnlyIfDone("REPLICAOF", "cluster remove-node {0} {1}", List.of(master.address(), replica.address()), folder);
         }
@@ -245,7 +259,7 @@ class DroppedStepsTest {
     @Test
     void anImport(@TempDir Path folder) throws Exception {
         try (RealCluster cluster = cluster(0);
-                RealRedis source = RealRedis.start()) {
+                RealRedis source = server()) {
             send(source.address(), "SET " + KEY + " 1");
             List<NodeAddress> servers = Stream.concat(cluster.addresses().stream(), Stream.of(source.address())).toList();
 

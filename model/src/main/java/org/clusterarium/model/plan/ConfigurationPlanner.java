@@ -27,21 +27,13 @@ public final class ConfigurationPlanner {
                 .filter(node -> !node.getValue().equals(value))
                 .sorted(Map.Entry.comparingByKey(fullestMasterFirst(picture)))
                 .toList();
-        changing.forEach(node -> plan.add(new PlanStep.Configure(node.getKey(), option, value, node.getValue(), node.equals(changing.getFirst()))));
+        changing.forEach(node -> plan.add(new PlanStep.Configure(node.getKey(), option, value, node.getValue(), true, node.equals(changing.getFirst()))));
         return plan.build();
     }
 
     private static Comparator<NodeId> fullestMasterFirst(ClusterPicture picture) {
         return Comparator.comparing((NodeId id) -> picture.topology().node(id).filter(ClusterNode::isMaster).isEmpty())
                 .thenComparing(id -> -picture.factsOf(id).usedMemoryBytes());
-    }
-
-    /** The same plan for a value whose harm the user must accept beforehand. A trial would only undo it. */
-    public static Plan withoutTrial(Plan plan) {
-        List<PlanStep> steps = plan.steps().stream()
-                .map(step -> step instanceof PlanStep.Configure set ? new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before()) : step)
-                .toList();
-        return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
     /** @throws RefusedException as {@link #plan}, for those who would first ask for the value */

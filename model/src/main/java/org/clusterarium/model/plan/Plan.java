@@ -1,5 +1,6 @@
 package org.clusterarium.model.plan;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,23 @@ public record Plan(
                 List.copyOf(all.values()),
                 Stream.concat(first.steps.stream(), steps.stream()).toList(),
                 balance);
+    }
+
+    /** The same plan, in which changes of options leave the configuration files as they are. */
+    public Plan withoutRewrite() {
+        return withSettings(set -> new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false, set.isTrial()));
+    }
+
+    /** The same plan for a value whose harm the user must accept beforehand. A trial would only undo it. */
+    public Plan withoutTrial() {
+        return withSettings(set -> new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), set.rewrite(), false));
+    }
+
+    private Plan withSettings(UnaryOperator<PlanStep.Configure> change) {
+        List<PlanStep> changed = steps.stream()
+                .map(step -> step instanceof PlanStep.Configure set ? change.apply(set) : step)
+                .toList();
+        return new Plan(kind, madeFor, nodes, changed, balance);
     }
 
     public Optional<PlannedNode> node(NodeId id) {

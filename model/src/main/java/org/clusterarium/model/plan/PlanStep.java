@@ -271,26 +271,28 @@ public sealed interface PlanStep {
     }
 
     /**
-     * CONFIG SET, then CONFIG REWRITE where the server has a file.
+     * CONFIG SET.
      *
      * @param before the value that it has now, for the way back
+     * @param rewrite whether CONFIG REWRITE then saves it, where the server has a file
      * @param isTrial whether the node is watched for a moment, and gets its old value back if its health gets worse
      */
     @WireName("Configure")
-    record Configure(NodeId node, String parameter, String value, String before, boolean isTrial) implements PlanStep {
-        public Configure(NodeId node, String parameter, String value, String before) {
-            this(node, parameter, value, before, false);
-        }
-
+    record Configure(NodeId node, String parameter, String value, String before, boolean rewrite, boolean isTrial) implements PlanStep {
         /** @throws RefusedException for a secret: plans are files, and may come from others */
         public Configure {
             ConfigurationPlanner.requireNoSecret(parameter);
         }
 
+        /** With CONFIG REWRITE, and without a trial. */
+        public Configure(NodeId node, String parameter, String value, String before) {
+            this(node, parameter, value, before, true, false);
+        }
+
         @Override
         public StepRule rule() {
             return StepRule.comesBack(
-                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value)));
+                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value, rewrite, false)));
         }
     }
 

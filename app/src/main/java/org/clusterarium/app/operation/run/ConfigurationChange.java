@@ -48,6 +48,6 @@ public final class ConfigurationChange {
         Plan plan = ConfigurationPlanner.plan(picture, option, value, before);
         boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
                 .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);
-        return harms ? ConfigurationPlanner.withoutTrial(plan) : plan;
+        return harms ? plan.withoutTrial() : plan;
     }
 }
