@@ -176,21 +176,41 @@ final class Comparison implements AutoCloseable {
         if (run.streams.isScanning() && (cleared > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
         }
-        for (NodeAddress master : from.addresses()) {
-            source.scan(
-                    master,
-                    keys -> portions(keys.stream()
-                                    .filter(key -> run.values.has(key.database()))
-                                    .toList())
-                            .forEach(portion -> paced(portion, this::compare)));
-        }
-        for (NodeAddress master : to.addresses()) {
-            target.scan(
-                    master,
-                    keys -> paced(keys.stream().filter(run.values::isInSource).toList(), this::findExtra));
+        try (QuickCheck quick = new QuickCheck(run)) {
+            boolean hasExpiries = hasExpiries(source, from) || hasExpiries(target, to);
+            for (NodeAddress master : from.addresses()) {
+                source.scan(master, (all, strings) -> {
+                    List<Key> keys = all.stream()
+                            .filter(key -> run.values.has(key.database()))
+                            .toList();
+                    // only a target that follows shows which strings of the source are short
+                    boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
+                    compareDumps(isQuick ? quick.compare(keys, strings.get(), hasExpiries) : keys);
+                    progress.comparedKeys.addAndGet(keys.size());
+                });
+            }
+            compareDumps(quick.finish());
+            for (NodeAddress master : to.addresses()) {
+                target.scan(master, all -> {
+                    List<Key> keys = all.stream().filter(run.values::isInSource).toList();
+                    paced(keys, page -> findExtra(quick.exist(page)));
+                });
+            }
+            findExtra(quick.finish());
         }
         confirm();
         lastChanges = changes;
+    }
+
+    private static boolean hasExpiries(Links links, Layout layout) {
+        return layout.addresses().stream()
+                .anyMatch(master -> links.info(master, "keyspace").hasVolatileKeys());
+    }
+
+    private void compareDumps(List<Key> keys) {
+        // also waits in a pause if all keys were proven
+        paced(List.of(), none -> {});
+        portions(keys).forEach(portion -> paced(portion, this::compare));
     }
 
     private void requireNoLoss(Layout from, Layout to) {
@@ -244,7 +264,6 @@ final class Comparison implements AutoCloseable {
                 unequal.add(key);
             }
         }
-        progress.comparedKeys.addAndGet(keys.size());
     }
 
     private static Map<Key, KeyValue> read(Links links, Side side, Collection<Key> keys) {

@@ -53,10 +53,8 @@ final class FormatInspection {
         String cursor = "0";
         for (int scans = 0; scans < MAX_SCANS && (scans == 0 || !cursor.equals("0")); scans++) {
             NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "array");
-            List<NodeReply> replies =
-                    Links.within(master, database, links.send(master, Links.in(database, List.of(scan))));
-            List<NodeReply> page =
-                    Links.required(master, scan, replies.getFirst()).items();
+            List<NodeReply> page = Links.required(master, scan, links.tryAsk(master, database, scan))
+                    .items();
             if (!page.getLast().texts().isEmpty()) {
                 return Optional.of(KeyName.of(page.getLast().texts().getFirst()));
             }

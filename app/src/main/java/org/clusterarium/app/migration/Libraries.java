@@ -3,12 +3,14 @@ package org.clusterarium.app.migration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.clusterarium.app.operation.ServerFeatures;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Gives every master of the target the function libraries of the source. Libraries that only the target ever had stay. */
@@ -41,10 +43,14 @@ final class Libraries {
             Map<String, String> present = at(target.links(), master);
             for (String name : seen) {
                 String code = libraries.get(name);
-                if (code == null && present.containsKey(name)) {
-                    target.links().ask(master, NodeCommand.of("FUNCTION", "DELETE", name));
-                } else if (code != null && !code.equals(present.get(name))) {
-                    target.links().ask(master, NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code));
+                if (!Objects.equals(code, present.get(name))) {
+                    NodeCommand change = code == null
+                            ? NodeCommand.of("FUNCTION", "DELETE", name)
+                            : NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code);
+                    target.links().ask(master, change);
+                    if (!Objects.equals(code, at(target.links(), master).get(name))) {
+                        throw new MigrationException(Notice.Kind.NO_EFFECT, master.hostAndPort(), change.words());
+                    }
                 }
             }
         }

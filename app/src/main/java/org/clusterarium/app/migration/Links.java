@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.parse.InfoReply;
@@ -123,6 +125,12 @@ final class Links implements AutoCloseable {
         return send(server, List.of(command)).getFirst();
     }
 
+    /** The same in a database. */
+    NodeReply tryAsk(NodeAddress server, int database, NodeCommand command) {
+        return within(server, database, send(server, in(database, List.of(command))))
+                .getFirst();
+    }
+
     /** @throws MigrationException also for an error */
     NodeReply ask(NodeAddress server, NodeCommand command) {
         return required(server, command, tryAsk(server, command));
@@ -138,6 +146,27 @@ final class Links implements AutoCloseable {
             List<NodeCommand> own = Objects.requireNonNull(commands.get(server));
             IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));
         });
+    }
+
+    /** The same for commands whose effect no question shows. Returns a notice for each one that a server has confirmed, but has not counted as run. */
+    List<Notice> changeCounted(Collection<NodeAddress> servers, NodeCommand... commands) {
+        Map<NodeAddress, List<NodeCommand>> question = each(servers, NodeCommand.of("INFO", "commandstats"));
+        Map<NodeAddress, List<NodeReply>> before = exchange(question);
+        change(each(servers, commands));
+        List<Notice> doubts = new ArrayList<>();
+        exchange(question).forEach((server, after) -> {
+            for (NodeCommand command : commands) {
+                if (calls(after, command) <= calls(Objects.requireNonNull(before.get(server)), command)) {
+                    doubts.add(Notice.of(Notice.Kind.NOT_COUNTED, server.hostAndPort(), command.words()));
+                }
+            }
+        });
+        return doubts.stream().distinct().toList();
+    }
+
+    private static long calls(List<NodeReply> commandStats, NodeCommand command) {
+        InfoReply info = InfoReply.of(commandStats.getFirst());
+        return info.part("cmdstat_" + command.right(), "calls").orElse(0);
     }
 
     /** The same commands for each server. */
@@ -231,20 +260,30 @@ final class Links implements AutoCloseable {
 
     /** Hands over all keys of a server in portions, each of one database, without the position keys. */
     void scan(NodeAddress server, Consumer<List<Key>> portion) {
+        scan(server, (keys, strings) -> portion.accept(keys));
+    }
+
+    /** The same, with a question for the strings of each portion. Its answer can be wrong for keys that change meanwhile. */
+    void scan(NodeAddress server, BiConsumer<List<Key>, Supplier<List<Key>>> portion) {
         for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
             String cursor = "0";
             do {
                 NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
-                List<NodeReply> replies = within(server, database, send(server, in(database, List.of(scan))));
-                List<NodeReply> parts =
-                        required(server, scan, replies.getFirst()).items();
-                cursor = parts.getFirst().text().orElse("0");
-                portion.accept(parts.getLast().texts().stream()
-                        .filter(name -> !PositionKeys.contains(name))
-                        .map(name -> Key.of(database, name))
-                        .toList());
+                NodeCommand strings = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "string");
+                NodeReply page = required(server, scan, tryAsk(server, database, scan));
+                cursor = page.items().getFirst().text().orElse("0");
+                portion.accept(keys(database, page), () -> keys(database, tryAsk(server, database, strings)));
             } while (!cursor.equals("0"));
         }
+    }
+
+    private static List<Key> keys(int database, NodeReply page) {
+        return page.items().stream()
+                .skip(1)
+                .flatMap(names -> names.texts().stream())
+                .filter(name -> !PositionKeys.contains(name))
+                .map(name -> Key.of(database, name))
+                .toList();
     }
 
     /** Any thread may call this. The next command connects again. */

@@ -278,7 +278,7 @@ public final class MigrationRun implements Migration {
         } catch (IOException | InterruptedException e) {
             throw new MigrationException(Kind.REDIRECT_FAILED, from.side().name(), String.valueOf(e.getMessage()));
         } finally {
-            to.dismissClients();
+            to.dismissClients().forEach(progress::note);
             folder.save(folder.record().redirecting(Optional.empty()));
         }
     }

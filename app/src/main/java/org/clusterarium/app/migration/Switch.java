@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.StreamHead;
@@ -70,6 +71,7 @@ final class Switch {
         }
         direction.compareLibraries();
         drain(PAUSE_MILLIS, () -> true);
+        List<Notice> doubts = List.of();
         try {
             if (stopsWrites) {
                 source.remember(from);
@@ -77,8 +79,8 @@ final class Switch {
             direction.progress.hurry(true);
             beganMillis = Pace.millis();
             if (stopsWrites) {
-                source.links()
-                        .change(Links.each(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE")));
+                doubts = source.links()
+                        .changeCounted(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
                 drain(DRAIN_MILLIS, direction::isClean);
                 source.close(from);
                 source.requireClosed(from, writingUsers);
@@ -93,6 +95,7 @@ final class Switch {
             direction.requireSameTarget();
             saveOffsets(canFollow);
             folder.save(folder.record().switched(redirect));
+            doubts.forEach(direction.progress::note);
         } catch (RuntimeException e) {
             giveUp();
             throw e;
@@ -158,13 +161,17 @@ final class Switch {
         for (Layout.Master master : canFollow ? to.masters() : List.<Layout.Master>of()) {
             // a stream does not say which database is selected; after this write it is database 0
             List<NodeCommand> commands = new ArrayList<>();
-            master.slots().stream()
-                    .limit(1)
-                    .forEach(slot ->
-                            commands.add(NodeCommand.of("HSET", PositionKeys.of(slot), "switch", Pace.millis())));
+            String mark = Long.toString(Pace.millis());
+            master.slots().stream().limit(1).mapToObj(PositionKeys::of).forEach(key -> {
+                commands.add(NodeCommand.of("HSET", key, "switch", mark));
+                commands.add(NodeCommand.of("HGET", key, "switch"));
+            });
             commands.add(NodeCommand.of("INFO", "replication"));
             List<NodeReply> replies = direction.target.links().send(master.address(), commands);
             Links.required(master.address(), commands.getFirst(), replies.getFirst());
+            if (commands.size() > 1 && !replies.get(1).equals(NodeReply.Text.of(mark))) {
+                throw new MigrationException(Kind.NO_EFFECT, master.address().hostAndPort(), "HSET");
+            }
             InfoReply info = InfoReply.of(Links.required(master.address(), commands.getLast(), replies.getLast()));
             StreamHead head = new StreamHead(
                     info.text("master_replid").orElse(""),

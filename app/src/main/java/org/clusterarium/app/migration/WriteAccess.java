@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -129,6 +130,7 @@ final class WriteAccess implements AutoCloseable {
     /** After {@link #remember}. Administrators can still move slots. */
     void close(Layout layout) {
         change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
+        layout.servers().forEach(server -> requireRights(server, MigrationUsers::backupOf));
         change(
                 layout,
                 rights -> setUser(
@@ -137,22 +139,22 @@ final class WriteAccess implements AutoCloseable {
                                 + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : "")));
     }
 
-    /** @throws MigrationException if a master would let a user run SET or FLUSHALL, apart from the excepted users */
+    /** @throws MigrationException if a server would let a user run SET or FLUSHALL, apart from the excepted users */
     void requireClosed(Layout layout, Set<String> excepted) {
         Map<NodeAddress, List<NodeCommand>> trials = new HashMap<>();
-        layout.addresses()
-                .forEach(master -> trials.put(
-                        master,
-                        at(master)
+        layout.servers()
+                .forEach(server -> trials.put(
+                        server,
+                        at(server)
                                 .map(Rights::user)
                                 .filter(user -> !excepted.contains(user))
                                 .flatMap(user -> Stream.of(
                                         NodeCommand.of("ACL", "DRYRUN", user, "SET", "key", "value"),
                                         NodeCommand.of("ACL", "DRYRUN", user, "FLUSHALL")))
                                 .toList()));
-        links.exchange(trials).forEach((master, replies) -> {
+        links.exchange(trials).forEach((server, replies) -> {
             if (replies.contains(NodeReply.Text.OK)) {
-                throw new MigrationException(Notice.Kind.NO_EFFECT, master.hostAndPort(), "ACL SETUSER");
+                throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
             }
         });
     }
@@ -175,7 +177,7 @@ final class WriteAccess implements AutoCloseable {
         links.close();
         Layout layout = side.look();
         change(layout, rights -> setUser(rights.user(), rights.commands()));
-        layout.servers().forEach(this::requireOpen);
+        layout.servers().forEach(server -> requireRights(server, user -> user));
         change(layout, WriteAccess::deleteBackup);
         Set<Rights> given = layout.servers().stream().flatMap(this::at).collect(Collectors.toSet());
         folder.save(folder.record()
@@ -184,14 +186,15 @@ final class WriteAccess implements AutoCloseable {
                         .toList()));
     }
 
-    private void requireOpen(NodeAddress server) {
+    /** @param holder for the name of a user: which user must have its previous rights */
+    private void requireRights(NodeAddress server, UnaryOperator<String> holder) {
         Map<String, String> now =
                 AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
         // Redis 7.0 tells the rules in an order of its own
         Function<String, Set<String>> words = rules -> Set.copyOf(List.of(rules.split(" ")));
         if (at(server)
-                .anyMatch(rights ->
-                        !words.apply(rights.commands()).equals(words.apply(now.getOrDefault(rights.user(), ""))))) {
+                .anyMatch(rights -> !words.apply(rights.commands())
+                        .equals(words.apply(now.getOrDefault(holder.apply(rights.user()), ""))))) {
             throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
         }
     }
@@ -238,24 +241,30 @@ final class WriteAccess implements AutoCloseable {
         quietly(NodeCommand.of("CLIENT", "UNPAUSE"));
     }
 
-    /** Disconnects the clients of a read-only deployment, so that they look for the other one. A client that waits for a list would take what is replayed. */
-    void dismissClients() {
-        if (!closed().isEmpty()) {
-            quietly(
-                    NodeCommand.of("CLIENT", "KILL", "TYPE", "normal"),
-                    NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub"),
-                    NodeCommand.of("CLIENT", "UNPAUSE"));
-        }
+    /**
+     * Disconnects the clients of a read-only deployment, so that they look for the other one. A client that waits for a list would take what is replayed.
+     *
+     * @return the commands that a server has only confirmed
+     */
+    List<Notice> dismissClients() {
+        return closed().isEmpty()
+                ? List.of()
+                : quietly(
+                        NodeCommand.of("CLIENT", "KILL", "TYPE", "normal"),
+                        NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                        NodeCommand.of("CLIENT", "UNPAUSE"));
     }
 
-    private void quietly(NodeCommand... commands) {
+    private List<Notice> quietly(NodeCommand... commands) {
+        List<Notice> doubts = new ArrayList<>();
         for (NodeAddress server : side.last().servers()) {
             try {
-                links.change(Links.each(List.of(server), commands));
+                doubts.addAll(links.changeCounted(List.of(server), commands));
             } catch (MigrationException e) {
                 LoggerFactory.getLogger(WriteAccess.class).debug("{} was not released", server.hostAndPort(), e);
             }
         }
+        return doubts;
     }
 
     /** Now and then tries again to open servers that did not answer. They would refuse writes after a failover. */
@@ -290,14 +299,16 @@ final class WriteAccess implements AutoCloseable {
         return NodeCommand.of("ACL", "DELUSER", MigrationUsers.backupOf(rights.user()));
     }
 
-    /** Deletes the user of the migration, where it exists. Returns the servers that still list it. */
+    /** Deletes the user of the migration, where it exists. Returns the users of the migration that are left without need. */
     List<Notice> deleteUser() {
         List<Notice> left = new ArrayList<>();
         for (NodeAddress server : side.last().servers()) {
             links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER));
-            if (has(links.tryAsk(server, NodeCommand.of("ACL", "USERS")), USER)) {
-                left.add(Notice.of(Notice.Kind.NOT_DELETED, server.hostAndPort(), USER));
-            }
+            boolean needsBackups = at(server).findAny().isPresent();
+            links.tryAsk(server, NodeCommand.of("ACL", "USERS")).items().stream()
+                    .flatMap(user -> user.text().stream())
+                    .filter(user -> needsBackups ? user.equals(USER) : MigrationUsers.contains(user))
+                    .forEach(user -> left.add(Notice.of(Notice.Kind.NOT_DELETED, server.hostAndPort(), user)));
         }
         return left;
     }

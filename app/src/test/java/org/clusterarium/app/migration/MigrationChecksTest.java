@@ -88,6 +88,30 @@ class MigrationChecksTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET key:7 2",
+                "DEL empty",
+                "SETRANGE long 2000 b",
+                "EXPIRE key:7 9000",
+                "DEL key:7; RPUSH key:7 1",
+                "SET extra 1"
+            })
+    void theShortcutForStringsMissesNoDifference(String change) {
+        old.run("SETRANGE long 2000 a");
+        old.ask("SET", "empty", "");
+        try (Running running = new Running(migrations, old, young)) {
+            running.awaitFollowing();
+            assertThat(running.status().comparison().keys()).isEqualTo(302);
+            young.run(change);
+            running.migration().compare();
+            running.awaitFollowing();
+            assertThat(running.status().comparison().differences()).isOne();
+            assertThat(young.content()).isEqualTo(old.content());
+        }
+    }
+
     @Test
     void aRepairThatDoesNotLastStopsTheMigration() throws Exception {
         old.run("RPUSH jobs one");

@@ -53,6 +53,7 @@ public record Notice(Kind kind, List<Object> facts) {
         TARGET_CHECKED(Level.NOTE),
         SOURCE_CHECKED(Level.NOTE),
         NOT_TOLD(Level.NOTE),
+        NOT_COUNTED(Level.NOTE),
         NOT_DELETED(Level.NOTE),
         STILL_DIFFERENT(Level.NOTE),
         STILL_WRITABLE(Level.NOTE),
@@ -117,7 +118,8 @@ public record Notice(Kind kind, List<Object> facts) {
 
         /** Whether the result of a migration with such a note is not verified. */
         public boolean isDoubt() {
-            return this == NOT_TOLD || this == NOT_DELETED || this == STILL_DIFFERENT || this == STILL_WRITABLE;
+            return List.of(NOT_TOLD, NOT_COUNTED, NOT_DELETED, STILL_DIFFERENT, STILL_WRITABLE)
+                    .contains(this);
         }
 
         public Level level() {
