@@ -86,7 +86,10 @@ final class AofReplay {
             summary.loadLibraries(functions);
             return summary.length();
         } catch (RdbFormatException e) {
-            throw new CorruptAofException(part.name(), String.valueOf(e.getMessage()));
+            // redis-check-aof --fix is no remedy for a sound file
+            throw e.kind() == RdbFormatException.Kind.NEWER
+                    ? new CorruptAofException("Cannot load the append only file " + part.name() + ": " + e.getMessage())
+                    : new CorruptAofException(part.name(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -107,9 +110,13 @@ final class AofReplay {
         return transaction;
     }
 
-    /** A file that is damaged in a way that must not be papered over. */
+    /** A file that cannot be loaded, or is damaged in a way that must not be papered over. */
     static final class CorruptAofException extends Exception {
         private static final long serialVersionUID = 1L;
+
+        CorruptAofException(String message) {
+            super(message);
+        }
 
         CorruptAofException(String file, String what) {
             super("Bad file format reading the append only file " + file

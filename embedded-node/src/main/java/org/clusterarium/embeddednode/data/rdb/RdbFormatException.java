@@ -4,10 +4,10 @@ package org.clusterarium.embeddednode.data.rdb;
 public final class RdbFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why a file cannot be read. Only {@link RdbFile} tells other kinds than {@link #DAMAGED}. */
+    /** Why a file cannot be read. */
     public enum Kind {
         DAMAGED,
-        /** It has a form of value that this program does not know, and no sign of damage. */
+        /** It has a form of value that the reader does not know or cannot store, and no sign of damage. */
         NEWER,
         /** It is an append-only file or a part of one, so some keys exist only as commands. */
         APPEND_ONLY,

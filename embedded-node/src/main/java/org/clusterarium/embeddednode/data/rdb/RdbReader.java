@@ -13,6 +13,8 @@ import org.clusterarium.embeddednode.core.ScriptException;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
+import org.clusterarium.model.keyspace.KeyType;
+import org.clusterarium.model.text.KeyName;
 
 /** Reads an RDB image of any server up to redis 8.8 and, for a node that answers as Valkey, Valkey 9 ({@code rdbLoadRio}). */
 public final class RdbReader {
@@ -148,6 +150,13 @@ public final class RdbReader {
 
     private void readKey(int type, KeyspaceVisitor visitor) {
         byte[] key = input.readString();
+        KeyType kind = RdbFormat.keyType(type);
+        if (kind == KeyType.ARRAY || kind == KeyType.MODULE) {
+            String what = kind == KeyType.ARRAY ? "an array" : "a value of a module";
+            throw new RdbFormatException(
+                    RdbFormatException.Kind.NEWER,
+                    "Key " + KeyName.of(key) + " is " + what + ", which the Java node cannot store");
+        }
         Value value = new ValueReader(input, values).read(type);
         if (value != null) {
             visitor.entry(database, key, value, expireAtMillis);

@@ -32,6 +32,17 @@ class NewerValuesTest {
     }
 
     @Test
+    void theNodeNamesTheArrayThatItCannotLoad() {
+        // REDIS0014, the array "seats", the end, and no checksum
+        byte[] file = HexFormat.of()
+                .parseHex("524544495330303134" + "1c057365617473" + "010000030137" + "ff" + "00".repeat(8));
+
+        assertThatThrownBy(() -> RdbReader.read(file, DumpVectors.VALUES, (db, key, value, expiry) -> {}))
+                .hasMessage("Key seats is an array, which the Java node cannot store")
+                .matches(refusal -> ((RdbFormatException) refusal).kind() == RdbFormatException.Kind.NEWER);
+    }
+
+    @Test
     void arraysDifferInValueIndexAndCursorButNotInTheEncodingOfAText() {
         byte[] array = payload("1c 01 00 00 03 01 37", 14);
         assertThat(SameValue.canCompare(array, array)).isTrue();
