@@ -58,6 +58,18 @@ class HotKeysCommandTest {
     }
 
     @Test
+    void aReplicaThatServesNoReadsIsNotListed() throws IOException {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_8, 1, 1)) {
+            find(cluster, "--csv");
+
+            assertThat(commands.out().lines().filter(line -> line.startsWith(HOT + ",")))
+                    .singleElement()
+                    .asString()
+                    .endsWith(cluster.server(0).address().hostAndPort());
+        }
+    }
+
+    @Test
     void whatAnotherUserMeasuresGoesOn() throws IOException {
         try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 1, 0)) {
             cluster.everywhere("HOTKEYS", "START", "METRICS", "1", "CPU");

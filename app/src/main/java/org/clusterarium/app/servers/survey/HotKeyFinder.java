@@ -92,8 +92,15 @@ final class HotKeyFinder {
         List<NodeAddress> counting = new ArrayList<>(nodes);
         replies.keySet().stream().filter(node -> !begun.contains(node)).forEach(counting::remove);
         List<HotKey> keys = new ArrayList<>();
-        Map<NodeAddress, List<NodeReply>> counted = questions.ask(counting, List.of(GET));
+        Map<NodeAddress, List<NodeReply>> counted = new LinkedHashMap<>(questions.ask(counting, List.of(GET)));
         Map<NodeAddress, List<NodeReply>> after = questions.replies(counting, List.of(WireTraffic.QUESTION));
+        // a replica that has served no read has only counted the writes of its master
+        questions.replies(begun, List.of(NodeCommand.of("ROLE"))).forEach((node, role) -> {
+            if (role.getFirst().items().contains(NodeReply.Text.of("slave"))
+                    && reads(before, node) == reads(after, node)) {
+                counted.remove(node);
+            }
+        });
         counted.forEach((node, reply) -> {
             List<HotKey> told = HotKey.parse(node, reply.getFirst());
             long bytes = told.stream().mapToLong(HotKey::networkBytes).sum();
@@ -111,6 +118,13 @@ final class HotKeyFinder {
         });
         questions.replies(begun, List.of(NodeCommand.of("HOTKEYS", "STOP"), NodeCommand.of("HOTKEYS", "RESET")));
         return keys;
+    }
+
+    private static long reads(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
+        InfoReply stats = InfoReply.of(
+                replies.getOrDefault(node, List.of(new NodeReply.Nothing())).getFirst());
+        return stats.number("keyspace_hits").orElse(0)
+                + stats.number("keyspace_misses").orElse(0);
     }
 
     private static WireTraffic wire(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
