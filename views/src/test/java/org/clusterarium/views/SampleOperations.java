@@ -47,6 +47,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
@@ -295,16 +296,18 @@ public final class SampleOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<BackupContent> backup(String folder) {
+    public CompletionStage<RestoreFacts> backup(String folder) {
         asked.add("backup " + folder);
-        return CompletableFuture.completedFuture(new BackupContent(
-                "/backups",
-                12_345,
-                new TreeMap<>(),
-                backupOfModules,
-                1,
-                1 << 20,
-                Collections.nCopies(HashSlot.COUNT, 1L)));
+        return CompletableFuture.completedFuture(new RestoreFacts(
+                new BackupContent(
+                        "/backups",
+                        12_345,
+                        new TreeMap<>(),
+                        backupOfModules,
+                        1,
+                        1 << 20,
+                        Collections.nCopies(HashSlot.COUNT, 1L)),
+                Map.of()));
     }
 
     /** Data types of modules in every backup, and how many keys they have. */

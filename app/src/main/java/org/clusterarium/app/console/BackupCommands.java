@@ -6,17 +6,14 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.backup.BackupScan;
-import org.clusterarium.app.servers.survey.KeyFormat;
+import org.clusterarium.app.operation.backup.NodeReaders;
 import org.clusterarium.app.storage.OwnerOnly;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RestorePlanner;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -93,7 +90,7 @@ final class BackupCommands {
                 description = "The folder that 'cluster backup' has written, then a node of the cluster.")
         private List<String> words = List.of();
 
-        @Option(names = "--skip-modules", description = "Leave out keys of modules, which cannot be restored.")
+        @Option(names = "--skip-modules", description = "Leave out all keys of modules.")
         private boolean skipModules;
 
         @Override
@@ -105,26 +102,15 @@ final class BackupCommands {
         PreviewedPlan plan(Surveyed cluster) throws IOException {
             BackupScan.Found found = BackupScan.of(Path.of(words.getFirst()));
             int databases = ImportPlanner.databases(cluster.survey().observation());
-            Plan plan = RestorePlanner.plan(cluster.picture(), found.content(), databases, skipModules);
-            requireFormats(cluster, found.content());
+            RestorePlanner.RestoreFacts facts = NodeReaders.ask(
+                    cluster.connection().gateway().watcher(), cluster.picture().topology(), found.content());
+            Plan plan = RestorePlanner.plan(cluster.picture(), facts, databases, skipModules);
             return cluster.with(
                     plan,
                     found.expired() > 0
                             ? List.of(Counted.of(found.expired(), "key")
                                     + " expired since the backup was made. Expired keys are left out")
                             : List.of());
-        }
-
-        /** The planner knows only the versions that the masters report. */
-        private static void requireFormats(Surveyed cluster, RestorePlanner.BackupContent content) {
-            List<ClusterNode> masters = cluster.picture().topology().owners();
-            Map<NodeAddress, KeyFormat> formats = KeyFormat.ask(
-                    cluster.connection().gateway().watcher(),
-                    masters.stream().map(ClusterNode::address).toList());
-            for (ClusterNode master : masters) {
-                KeyFormat format = formats.getOrDefault(master.address(), KeyFormat.UNKNOWN);
-                format.dumped().ifPresent(own -> content.requireReadable(master.id(), format.name(), own));
-            }
         }
     }
 }

@@ -199,6 +199,29 @@ class RestoreCommandTest {
     }
 
     @Test
+    void vectorSetsComeBackWhereTheServersHaveTheirModule() {
+        try (RealCluster source = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
+                RealCluster same = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
+                RealCluster older = RealCluster.start(1, 0)) {
+            must(source, "SET", "text", "a");
+            must(source, "VADD", "vectors", "VALUES", "2", "1", "2", "one");
+            must(source, "VADD", "vectors", "VALUES", "2", "3", "1", "other");
+            assertThat(backUp(source)).as(commands.said()).isZero();
+            assertThat(commands.out()).contains("[OK]");
+
+            assertThat(restore(same, "--yes")).as(commands.said()).isZero();
+            assertThat(commands.out()).contains("[OK]", "2 keys brought");
+            assertThat(send(same, "VEMB", "vectors", "other")).isEqualTo(send(source, "VEMB", "vectors", "other"));
+
+            assertRefused(older, "vectorset (1)");
+            assertThat(restore(older, "--yes", "--skip-modules"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(keys(older)).containsOnlyKeys("text");
+        }
+    }
+
+    @Test
     void aFormOfValkeyIsRefusedByRedisBeforeAnyKeyIsSent() {
         try (RealCluster source = RealCluster.start(TestServer.VALKEY_9, 1, 0);
                 RealCluster target = RealCluster.start(TestServer.REDIS_8_8, 1, 0)) {

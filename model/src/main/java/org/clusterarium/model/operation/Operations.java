@@ -16,7 +16,7 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -72,11 +72,11 @@ public interface Operations {
     CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets);
 
     /**
-     * Reads all files of a backup; fails if one is missing or damaged.
+     * Reads all files of a backup, and asks the nodes what they can read. Fails if a file is missing or damaged.
      *
      * @param folder empty for the one where this program saves its backups
      */
-    CompletionStage<BackupContent> backup(String folder);
+    CompletionStage<RestoreFacts> backup(String folder);
 
     /**
      * Begins to carry out a plan; the stage ends when it has begun. Fails, and changes nothing, while another operation is under way

@@ -32,10 +32,10 @@ public enum PlanObstacle {
     RESTORE_NOT_EMPTY(
             "Master {0} has {1} keys, but a backup needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
     RESTORE_TOO_NEW(
-            "Master {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
+            "Node {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
     RESTORE_NO_ROOM("Master {0} has room for {1} MB but would get about {2} MB of keys. Raise maxmemory there first"),
     RESTORE_MODULES(
-            "The backup has keys of modules, which cannot be restored: {0}. You can leave them out and restore all other keys"),
+            "The backup has keys of modules: {0}. Node {1} does not have these modules, or this program does not know them. Load the modules, or leave out all keys of modules"),
     NOT_A_MASTER("Not a master: {0}"),
     FOLLOWS_A_REPLICA("{0} follows {1}, which is itself a replica. Let it follow the master first (cluster replicate)"),
     NO_HEIR("No replica of {0} can take over. It must be reachable, connected to its master, and allowed to take over"),

@@ -2,6 +2,9 @@ package org.clusterarium.model.plan;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.check.NodeFacts;
@@ -21,30 +24,52 @@ public final class RestorePlanner {
 
     /**
      * @param databases that every node of the cluster has
-     * @param withoutModules whether keys of modules are left out
+     * @param withoutModules whether all keys of modules are left out
      * @throws RefusedException if the cluster has keys, or cannot take all that the backup holds
      */
-    public static Plan plan(ClusterPicture picture, BackupContent content, int databases, boolean withoutModules) {
+    public static Plan plan(ClusterPicture picture, RestoreFacts facts, int databases, boolean withoutModules) {
         picture.requireAllSlots();
-        if (!content.modules().isEmpty() && !withoutModules) {
-            throw new RefusedException(PlanObstacle.RESTORE_MODULES, content.moduleNames());
-        }
+        BackupContent content = facts.content();
         for (ClusterNode master : picture.usableMasters()) {
             requireFit(master, picture.factsOf(master.id()), content);
             if (content.databases() > databases) {
                 throw new RefusedException(PlanObstacle.RESTORE_DATABASES, master.id(), content.databases() - 1);
             }
+            requireReadable(picture, master.id(), facts, withoutModules);
+            // a replica drops a key that it cannot read, and keeps its link up
+            picture.topology().replicasOf(master.id()).stream()
+                    .filter(replica -> facts.readers().containsKey(replica.id()))
+                    .forEach(replica -> requireReadable(picture, replica.id(), facts, withoutModules));
         }
+        long ofModules =
+                content.modules().values().stream().mapToLong(Long::longValue).sum();
+        long keys = content.keys() + (withoutModules ? 0 : ofModules);
         return PlanBuilder.of(PlanKind.RESTORE, picture)
-                .add(new PlanStep.RestoreData(content.folder(), content.keys(), withoutModules))
+                .add(new PlanStep.RestoreData(content.folder(), keys, withoutModules))
                 .build();
+    }
+
+    private static void requireReadable(
+            ClusterPicture picture, NodeId node, RestoreFacts facts, boolean withoutModules) {
+        Reader reader = facts.readers().getOrDefault(node, new Reader(Optional.empty(), Set.of()));
+        String version = picture.factsOf(node).version();
+        RdbVersions formats = reader.formats().orElseGet(() -> RdbVersions.atLeast(version));
+        facts.content().versions().forEach((needed, some) -> {
+            if (!formats.reads(needed)) {
+                throw new RefusedException(
+                        PlanObstacle.RESTORE_TOO_NEW, node, version, some.count(), needed, some.example());
+            }
+        });
+        List<String> unread = facts.content().modulesWithout(reader.moduleTypes());
+        if (!unread.isEmpty() && !withoutModules) {
+            throw new RefusedException(PlanObstacle.RESTORE_MODULES, unread, node);
+        }
     }
 
     private static void requireFit(ClusterNode master, NodeFacts facts, BackupContent content) {
         if (facts.keys() > 0) {
             throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
         }
-        content.requireReadable(master.id(), facts.version(), RdbVersions.atLeast(facts.version()));
         long wanted = content.memoryOf(master.slots());
         long room = facts.maxMemoryBytes() - facts.usedMemoryBytes();
         if (facts.maxMemoryBytes() > 0 && wanted > room) {
@@ -55,6 +80,21 @@ public final class RestorePlanner {
                     (wanted + MEGABYTE - 1) / MEGABYTE);
         }
     }
+
+    /**
+     * A backup, and what the nodes of a cluster can read.
+     *
+     * @param readers of the nodes that have answered
+     */
+    public record RestoreFacts(BackupContent content, Map<NodeId, Reader> readers) {}
+
+    /**
+     * What one node has told about the values that it reads.
+     *
+     * @param formats empty if it has not told them: its version then decides
+     * @param moduleTypes data types of its modules, as an RDB file names them
+     */
+    public record Reader(Optional<RdbVersions> formats, Set<String> moduleTypes) {}
 
     /**
      * The keys of a backup that need one version of the RDB format.
@@ -91,24 +131,12 @@ public final class RestorePlanner {
             }
         }
 
-        /** Each data type of a module with the number of its keys. */
-        public List<String> moduleNames() {
+        /** Each data type of a module with the number of its keys, apart from the given types. */
+        public List<String> modulesWithout(Set<String> types) {
             return modules.entrySet().stream()
+                    .filter(type -> !types.contains(type.getKey()))
                     .map(type -> type.getKey() + " (" + type.getValue() + ")")
                     .toList();
-        }
-
-        /**
-         * @param product of the master, for the message
-         * @throws RefusedException if a master with these formats cannot read all keys
-         */
-        public void requireReadable(NodeId master, String product, RdbVersions formats) {
-            versions.forEach((version, some) -> {
-                if (!formats.reads(version)) {
-                    throw new RefusedException(
-                            PlanObstacle.RESTORE_TOO_NEW, master, product, some.count(), version, some.example());
-                }
-            });
         }
 
         /** Memory that the keys of some slots take, if their share is that in the files. */

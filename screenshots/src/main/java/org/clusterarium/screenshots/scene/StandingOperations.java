@@ -30,7 +30,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -101,7 +101,7 @@ final class StandingOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<BackupContent> backup(String folder) {
+    public CompletionStage<RestoreFacts> backup(String folder) {
         return CompletableFuture.failedFuture(new IllegalStateException("There is no backup."));
     }
 

@@ -74,7 +74,7 @@ public final class BackupScan {
         try {
             BackupScan scan = new BackupScan();
             scan.add(Shard.read(file, SlotSet.ALL, System.currentTimeMillis()));
-            List<String> modules = scan.content(file).moduleNames();
+            List<String> modules = scan.content(file).modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
             return modules.isEmpty()
                     ? Verification.passed(PlanObstacle.CHECKED_BACKUP)
                     : Verification.unverified(PlanObstacle.BACKUP_HAS_MODULES, modules);
@@ -92,8 +92,9 @@ public final class BackupScan {
     }
 
     /** Keys of a file that have not expired by now. */
-    static long livingKeys(BackupFiles.Shard shard) throws IOException {
-        return Shard.read(shard, System.currentTimeMillis()).keys;
+    static long livingKeys(BackupFiles.Shard shard, boolean withoutModules) throws IOException {
+        Shard found = Shard.read(shard, System.currentTimeMillis());
+        return withoutModules ? found.keys : found.modules.values().stream().reduce(found.keys, Long::sum);
     }
 
     private void add(Shard shard) {
@@ -164,6 +165,8 @@ public final class BackupScan {
                 expired++;
                 return;
             }
+            bytes[slot] += file.key().length + file.valueBytes();
+            databases = Math.max(databases, file.database() + 1);
             @Nullable String module = file.module();
             if (module != null) {
                 modules.merge(module, 1L, Long::sum);
@@ -173,8 +176,6 @@ public final class BackupScan {
             if (versions[file.valueVersion()]++ == 0) {
                 examples[file.valueVersion()] = KeyName.of(file.key());
             }
-            bytes[slot] += file.key().length + file.valueBytes();
-            databases = Math.max(databases, file.database() + 1);
         }
     }
 }

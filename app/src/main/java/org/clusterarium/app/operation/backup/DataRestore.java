@@ -249,7 +249,7 @@ public final class DataRestore {
                     .sum();
             long expected = Arrays.stream(shard.counts()).asLongStream().sum();
             if (there < expected && shard.expires()) {
-                expected = BackupScan.livingKeys(shard.shard());
+                expected = BackupScan.livingKeys(shard.shard(), step.withoutModules());
             }
             if (there < expected) {
                 String file = shard.shard().file().getFileName().toString();

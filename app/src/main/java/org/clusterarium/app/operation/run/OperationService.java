@@ -18,6 +18,7 @@ import java.util.function.Function;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.backup.BackupScan;
+import org.clusterarium.app.operation.backup.NodeReaders;
 import org.clusterarium.app.operation.preflight.MoveRisks;
 import org.clusterarium.app.operation.preflight.Preflight;
 import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
@@ -52,7 +53,7 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -163,9 +164,11 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<BackupContent> backup(String folder) {
-        return async(() -> BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder))
-                .content());
+    public CompletionStage<RestoreFacts> backup(String folder) {
+        return async(() -> {
+            BackupScan.Found found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
+            return NodeReaders.ask(place.gateway().watcher(), MergedView.of(views()), found.content());
+        });
     }
 
     private JoinCandidates newcomers() {

@@ -10,7 +10,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.plan.RestorePlanner;
-import org.clusterarium.model.plan.RestorePlanner.BackupContent;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
@@ -20,7 +20,7 @@ import org.clusterarium.views.words.Messages;
 public final class RestoreViewModel extends WizardRequest {
     private final StringProperty folder = new SimpleStringProperty("");
     private final BooleanProperty withoutModules = new SimpleBooleanProperty();
-    private Optional<BackupContent> content = Optional.empty();
+    private Optional<RestoreFacts> content = Optional.empty();
 
     public RestoreViewModel(Locale language) {
         super("restore", 2, Messages.of(RestoreViewModel.class, "Restore", language));
@@ -45,7 +45,7 @@ public final class RestoreViewModel extends WizardRequest {
         if (content.isEmpty()) {
             return missing();
         }
-        BackupContent found = content.get();
+        RestoreFacts found = content.get();
         boolean leavesOut = withoutModules.get();
         int databases = ImportPlanner.databases(looked.survey().observation());
         return planned(() -> RestorePlanner.plan(looked.picture(), found, databases, leavesOut));
