@@ -130,6 +130,7 @@ final class CheckCommand extends ServerCommand {
                             || finding instanceof Finding.AddressLost
                             || finding instanceof Finding.InHandshake
                             || finding instanceof Finding.LinkDown
+                            || finding instanceof ServerFinding.BusPortClosed
                             || finding instanceof ServerFinding.KeysHidden
                             || finding instanceof Finding.ReplicaLinkDown);
         }

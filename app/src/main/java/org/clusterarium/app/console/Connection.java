@@ -276,7 +276,6 @@ public record Connection(
         /** Takes the seeds for Sentinels; nothing if none of them is one. */
         SentinelReports ofSeeds() {
             reports = survey().of(seeds, reports);
-            isDone = !reports.isEmpty();
             return reports;
         }
 
@@ -285,8 +284,14 @@ public record Connection(
             boolean canBe = servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
             if (!isDone && canBe) {
                 isDone = true;
-                reports = survey().around(
-                                servers.stream().map(NodeObservation::address).toList(), reports);
+                List<NodeAddress> addresses =
+                        servers.stream().map(NodeObservation::address).toList();
+                if (reports.isEmpty()) {
+                    reports = survey().around(addresses, reports);
+                } else {
+                    List<NodeAddress> more = survey().unlisted(addresses, reports);
+                    reports = more.isEmpty() ? reports : survey().of(more, reports);
+                }
             }
             return reports;
         }

@@ -1,19 +1,22 @@
 package org.clusterarium.app.console;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
-import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.PlanWords;
@@ -99,23 +102,22 @@ final class FixCommand extends OperationCommand.Throttled {
         FixPlan plan = FixPlanner.plan(
                 new FixRequest(cluster.survey().observation(), cluster.survey().holdings(), chosen()));
         PlanWords words = PlanWords.ofAddresses(cluster.topology(), Locale.ENGLISH);
-        Plan steps = plan.plan();
-        for (NodeObservation stranger : cluster.connection().strangers()) {
-            // while others wait for agreement, they would let it join with what it has
-            steps = steps.after(AddNodePlanner.asReplicaAgain(
-                    cluster.picture(),
-                    cluster.candidates().askReturning(stranger.address(), NodeAddress::host),
-                    Optional.empty(),
-                    false));
+        List<String> notes = new ArrayList<>();
+        for (Reason left : plan.left()) {
+            notes.add(words.reason(left)
+                    + FixHints.of(left.what()).map(hint -> " (" + hint + ")").orElse(""));
         }
-        return cluster.with(
-                steps,
-                plan.left().stream()
-                        .map(left -> words.reason(left)
-                                + FixHints.of(left.what())
-                                        .map(hint -> " (" + hint + ")")
-                                        .orElse(""))
-                        .toList());
+        List<NodeObservation> strangers = cluster.connection().strangers();
+        // the keys of a stranger can be compared only with masters that serve
+        if (!plan.plan().isEmpty() && cluster.connection().views().stream().anyMatch(NodeView::isLoneOwner)) {
+            strangers.forEach(stranger -> notes.add(stranger.address().hostAndPort()
+                    + ": it has keys of another master. Run cluster fix again to make it a replica"));
+            return cluster.with(plan.plan(), notes);
+        }
+        List<EmptyNode> returning = strangers.stream()
+                .map(stranger -> cluster.candidates().askReturning(stranger.address(), NodeAddress::host))
+                .toList();
+        return cluster.with(AddNodePlanner.asReplicasAgain(cluster.picture(), returning, plan.plan()), notes);
     }
 
     /** Returns 1 if damage remains. */

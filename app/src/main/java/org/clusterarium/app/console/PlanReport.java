@@ -20,7 +20,6 @@ import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.PlanWords;
@@ -140,7 +139,7 @@ final class PlanReport {
                 .map(ClusterNode::address)
                 .filter(address -> !address.host().isEmpty())
                 .or(() -> plan.node(id).map(PlannedNode::address))
-                .map(NodeAddress::hostAndPort)
+                .map(address -> address.host().isEmpty() ? "node" : address.hostAndPort())
                 .map(address -> address + " (" + id.shortForm() + "...)")
                 .orElse(id.value());
     }

@@ -215,7 +215,8 @@ public final class ServerCapabilities {
                         case SNAPSHOT, APPEND_ONLY_FILE -> PlanObstacle.CANNOT_SAVE;
                         case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
                         case MEMORY -> PlanObstacle.MEMORY_FULL;
-                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD -> PlanObstacle.WRITES_PAUSED;
+                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE ->
+                            PlanObstacle.WRITES_PAUSED;
                     },
                     node);
         });

@@ -28,6 +28,7 @@ import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Verdict;
@@ -53,6 +54,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final SocketTransport direct;
     private final Transport polling;
     private final AtomicLong exchanges = new AtomicLong();
+    private final SecretLabels labels = new SecretLabels();
     private final CommandCount count = new CommandCount();
     private final ClusterGateway single;
     private final Duration typedPatience;
@@ -306,7 +308,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         count.sending(commands);
         return send.get().thenApply(answers -> {
             count.answered(node, commands, answers.size());
-            List<NodeReply> replies = SecretParameters.masked(answers, commands);
+            List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
             List<NodeReply> logged = new ArrayList<>(replies);
             logged.replaceAll(view::kept);
             while (logged.size() < all.size()) {

@@ -15,6 +15,7 @@ import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.storage.PlanStore;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.window.Commands;
@@ -141,6 +142,47 @@ class JoiningTest {
         assertThat(run("check", ours, "--accept", "MasterWithoutReplica"))
                 .as(commands.said())
                 .isZero();
+    }
+
+    @Test
+    void mastersThatLostTheirNodesConfJoinAgainWithTheirKeys() {
+        List<String> keys = List.of("a", "b", "c");
+        List<NodeAddress> nodes = List.of(alone("a"), alone("b"), alone("c"), alone("a"), alone("b"));
+        List<String> words = new ArrayList<>(List.of("fix", "--yes"));
+        nodes.forEach(node -> words.add(node.hostAndPort()));
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("Run cluster fix again").doesNotContain("Empty ");
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isZero();
+        for (String key : keys) {
+            assertThat(nodes.stream().map(node -> send(node, "GET", key))).containsOnlyOnce(NodeReply.Text.of(key));
+        }
+    }
+
+    @Test
+    void aMasterThatCouldNotFollowItsSuccessorIsNotReplaced() {
+        RealCluster cluster = RealCluster.start(1, 1);
+        started.add(cluster);
+        String seed = cluster.addresses().get(0).hostAndPort();
+        // servers without a password refuse AUTH
+        cluster.everywhere("CONFIG", "SET", "masterauth", "sesame");
+        assertThat(run("check", seed)).as(commands.said()).isEqualTo(4);
+        assertThat(commands.said())
+                .contains("its masterauth is missing or wrong")
+                .doesNotContain("sesame");
+        assertThat(run("failover", seed, seed, "--yes")).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("Set its masterauth first");
+    }
+
+    /** As a server that has started with one key, and without its nodes.conf. */
+    private NodeAddress alone(String key) {
+        NodeAddress node = fresh("--cluster-require-full-coverage", "no");
+        send(
+                node,
+                "CLUSTER",
+                "ADDSLOTS",
+                Long.toString(((NodeReply.Whole) send(node, "CLUSTER", "KEYSLOT", key)).value()));
+        Eventually.isTrue("it takes writes", () -> send(node, "SET", key, key).isOk());
+        return node;
     }
 
     @Test

@@ -60,5 +60,10 @@ public record ClusterObservation(
     }
 
     /** The cluster as one of its nodes describes it: its CLUSTER NODES. */
-    public record NodeView(NodeId observer, ClusterTopology topology) {}
+    public record NodeView(NodeId observer, ClusterTopology topology) {
+        /** Whether the node owns slots and knows no other node. A server that starts without its {@code nodes.conf} claims the slots of its keys. */
+        public boolean isLoneOwner() {
+            return topology.nodes().size() == 1 && !topology.slotsOf(observer).isEmpty();
+        }
+    }
 }

@@ -71,7 +71,9 @@ public final class HealthCheck {
         }
         findings.addAll(ReplicationCheck.check(observation, merged));
         findings.addAll(ReplicationCheck.successors(observation, merged));
+        findings.addAll(ReplicaSettingCheck.check(observation, merged));
         if (merged.has(Capability.BUS)) {
+            findings.addAll(ReplicationCheck.orphans(observation, merged));
             findings.addAll(ReplicationCheck.outsiders(observation.facts(), merged));
         }
         findings.addAll(ConfigurationCheck.check(observation.configuration(), merged.has(Capability.BUS)));
@@ -107,13 +109,16 @@ public final class HealthCheck {
         return down.isEmpty() ? List.of() : List.of(new Finding.ClusterDown(down));
     }
 
-    /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. */
+    /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. Sentinels with one id miscount each other. */
     static boolean isExplained(Finding finding, List<Finding> all) {
         return switch (finding) {
             case SentinelFinding.Refuses f ->
                 all.contains(new Finding.DiskRefused(f.server(), true))
                         || all.contains(new Finding.DiskRefused(f.server(), false));
             case SentinelFinding.OutOfReach f -> all.contains(new Finding.ClientsPaused(f.server()));
+            case SentinelFinding.QuorumTooHigh _, SentinelFinding.Few _ ->
+                all.stream().anyMatch(SentinelFinding.IdTwice.class::isInstance);
+            case Finding.MasterWithoutReplica f -> all.contains(new SentinelFinding.MasterUnwatched(f.master()));
             default -> false;
         };
     }

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -113,6 +114,13 @@ public record NodeFacts(
     /** Whether the node has no memory left for more keys. */
     public boolean isFull() {
         return maxMemoryBytes > 0 && usedMemoryBytes >= maxMemoryBytes;
+    }
+
+    /** Whether the server is older than Redis 7.0, or has not told its version. Such servers apply more of their limits to replication. */
+    public boolean isBefore7() {
+        return ReportedVersion.named(version)
+                .filter(known -> known.isAtLeast(7, 0) || known.product() == ReportedVersion.Product.CLUSTERARIUM)
+                .isEmpty();
     }
 
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -20,7 +23,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
-final class ReplicationCheck {
+public final class ReplicationCheck {
     /** Of each replica: one when it joins, and one after an interruption. */
     private static final int USUAL_COPIES = 2;
 
@@ -127,6 +130,43 @@ final class ReplicationCheck {
             }
         });
         return findings;
+    }
+
+    /** Replicas of lost masters in a cluster that will not take over, or not with the data. */
+    static List<Finding> orphans(ClusterObservation observation, ClusterTopology merged) {
+        List<Finding> findings = new ArrayList<>();
+        for (ClusterNode master : merged.owners()) {
+            for (ClusterNode replica : merged.replicasOf(master.id())) {
+                if (isEmptied(replica.id(), master, observation)) {
+                    findings.add(new ServerFinding.ReplicaEmptied(replica.id(), master.id()));
+                } else if (master.has(NodeFlag.FAIL)) {
+                    long newest =
+                            epochs(master.id(), observation, any -> true).max().orElse(0);
+                    epochs(master.id(), observation, replica.id()::equals)
+                            .filter(epoch -> epoch < newest)
+                            .forEach(epoch -> findings.add(
+                                    new ServerFinding.ReplicaEpochOld(replica.id(), master.id(), epoch, newest)));
+                }
+            }
+        }
+        return findings;
+    }
+
+    /** A replica goes on copying whatever answers at the old address of its master. */
+    public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
+        NodeFacts facts = observation.facts().get(replica);
+        return master.has(NodeFlag.NOADDR)
+                && facts != null
+                && !facts.obstacles().contains(WriteObstacle.UNTOLD)
+                && facts.masterLinkUp()
+                && facts.keys() == 0;
+    }
+
+    private static LongStream epochs(NodeId master, ClusterObservation observation, Predicate<NodeId> observers) {
+        return observation.views().stream()
+                .filter(view -> observers.test(view.observer()))
+                .flatMap(view -> view.topology().node(master).stream())
+                .mapToLong(ClusterNode::configEpoch);
     }
 
     /** Then its death is what is to be told; no replica has a link to it. */

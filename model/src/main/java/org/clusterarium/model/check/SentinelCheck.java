@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.InstanceReport.DownState;
@@ -19,6 +20,7 @@ import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.OrderTrial;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.Opinion;
@@ -54,9 +56,11 @@ public final class SentinelCheck {
             reports.leading(master).ifPresent(leading -> check.checkMaster(master, leading.master()));
         }
         check.checkWhetherAnyWatches();
+        servers.ifPresent(check::checkUnwatched);
         check.checkNames();
         check.checkSentinels();
-        return List.copyOf(check.findings);
+        // Sentinels with one id give equal findings
+        return check.findings.stream().distinct().toList();
     }
 
     private void checkMaster(String name, MasterReport master) {
@@ -73,6 +77,26 @@ public final class SentinelCheck {
     private void checkWhetherAnyWatches() {
         if (!answering.isEmpty() && reports.masterNames().isEmpty()) {
             findings.add(new SentinelFinding.NothingWatched(List.copyOf(answering.keySet())));
+        }
+    }
+
+    /** Sentinels may know a server by another address. Then the server announces that address, or shows their connections. */
+    private void checkUnwatched(ClusterObservation seen) {
+        Map<NodeId, NodeAddress> known = reports.addresses();
+        for (ClusterNode master : MergedView.of(seen.views()).masters()) {
+            NodeId server = master.id();
+            boolean isWatched = known.containsKey(server)
+                    || !reports.trials()
+                            .getOrDefault(server, OrderTrial.FINE)
+                            .user()
+                            .isEmpty()
+                    || known.values().stream()
+                            .anyMatch(one -> ConfigurationCheck.announces(seen.settingsOf(server), one));
+            if (!isWatched
+                    && reports.trials().containsKey(server)
+                    && !reports.masterNames().isEmpty()) {
+                findings.add(new SentinelFinding.MasterUnwatched(server));
+            }
         }
     }
 
@@ -244,7 +268,10 @@ public final class SentinelCheck {
             NodeId id = sentinelId(other);
             Optional<SentinelReport> idle = reports.idle(other, master);
             if (idle.isPresent()) {
-                findings.add(new SentinelFinding.Idle(idle.get().key(), name));
+                // checkAddresses names one that watches another server under this name
+                if (idle.get().master(name).isEmpty()) {
+                    findings.add(new SentinelFinding.Idle(idle.get().key(), name));
+                }
                 continue;
             }
             boolean isDownForAll = opinions.stream()
@@ -340,7 +367,7 @@ public final class SentinelCheck {
                 findings.add(new SentinelFinding.CutOff(one.key(), unreached));
             }
             List<NodeId> strangers = answering.values().stream()
-                    .filter(other -> other != one && isStrange(one, other))
+                    .filter(other -> !other.key().equals(one.key()) && isStrange(one, other))
                     .map(SentinelReport::key)
                     .toList();
             if (!strangers.isEmpty()) {

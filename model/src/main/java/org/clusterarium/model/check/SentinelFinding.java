@@ -87,6 +87,11 @@ public sealed interface SentinelFinding extends Finding.OfSentinels {
         }
     }
 
+    /** No Sentinel watches this master, such as an old one that came back at a new address. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("MasterUnwatched")
+    record MasterUnwatched(NodeId server) implements SentinelFinding {}
+
     /** Under one name Sentinels watch servers that have nothing to do with each other: a wrong address, or two deployments with one name. */
     @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("NameUsedTwice")

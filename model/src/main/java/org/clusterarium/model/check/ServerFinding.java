@@ -117,6 +117,46 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("ReplicaLacksUsers")
     record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ServerFinding {}
 
+    /** The {@code masterauth} and {@code masteruser} of a server do not fit these servers of its shard, so it cannot connect to them as a replica. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReplicaLoginRefused")
+    record ReplicaLoginRefused(NodeId node, List<NodeId> refusedBy) implements ServerFinding {
+        public ReplicaLoginRefused {
+            refusedBy = List.copyOf(refusedBy);
+        }
+    }
+
+    /** A replica before Redis 7.0 has a lower {@code proto-max-bulk-len} than its master, and drops SETBIT and BITFIELD above it. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReplicaDropsWrites")
+    record ReplicaDropsWrites(NodeId replica, NodeId master, long limitBytes) implements ServerFinding {}
+
+    /** Before Redis 7.0, a partial sync that is larger than this limit ends the link, and the replica asks for it again. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("BufferBelowBacklog")
+    record BufferBelowBacklog(NodeId node, String option, long limitBytes, long backlogBytes)
+            implements ServerFinding {}
+
+    /** Another server has taken the address of the master. The replica has copied that server, and has no keys now. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.OUTAGE, remedy = Finding.Remedy.DECIDE)
+    @WireName("ReplicaEmptied")
+    record ReplicaEmptied(NodeId replica, NodeId master) implements ServerFinding {}
+
+    /** The replica knows an older config epoch of its failed master than other masters do. They refuse their votes ({@code clusterSendFailoverAuthIfNeeded}). */
+    @Judgement(area = Area.EPOCHS, state = HealthState.AT_RISK, remedy = Finding.Remedy.DECIDE)
+    @WireName("ReplicaEpochOld")
+    record ReplicaEpochOld(NodeId replica, NodeId master, long epoch, long newestEpoch) implements ServerFinding {}
+
+    /** The node reaches the others, but most of them cannot connect to the bus port that it announces. They never suspect it, because they hear from it. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("BusPortClosed")
+    record BusPortClosed(NodeId node, int busPort) implements ServerFinding {}
+
+    /** The last rewrite of the append-only file failed. If it was the first one, the server has no such file and would start empty. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("AofRewriteFailed")
+    record AofRewriteFailed(NodeId node) implements ServerFinding {}
+
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("HostnamesMissing")

@@ -30,8 +30,12 @@ public final class WriteCheck {
     private static final double ALMOST_FULL = 0.9;
 
     /** What says nothing about writes, or more than that. */
-    private static final Set<WriteObstacle> NO_REFUSALS =
-            Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.CONNECTIONS, WriteObstacle.LOADING, WriteObstacle.UNTOLD);
+    private static final Set<WriteObstacle> NO_REFUSALS = Set.of(
+            WriteObstacle.CLIENTS_WAIT,
+            WriteObstacle.CONNECTIONS,
+            WriteObstacle.LOADING,
+            WriteObstacle.UNTOLD,
+            WriteObstacle.AOF_REWRITE);
 
     /** Errors that a server gives to every client. */
     private static final Set<TroubleKind> OF_ALL_CLIENTS =
@@ -107,6 +111,9 @@ public final class WriteCheck {
             boolean refuses =
                     refusals.contains(WriteObstacle.APPEND_ONLY_FILE) || refusals.contains(WriteObstacle.SNAPSHOT);
             findings.add(new Finding.DiskRefused(node, isMaster && refuses));
+        }
+        if (facts.obstacles().contains(WriteObstacle.AOF_REWRITE)) {
+            findings.add(new ServerFinding.AofRewriteFailed(node));
         }
     }
 

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 
 /** Which configuration parameters, and which words of a command or a reply, are passwords or part of a login. */
 public final class SecretParameters {
-    private static final NodeReply HIDDEN = NodeReply.Text.of("(hidden)");
+    private static final NodeReply HIDDEN = NodeReply.Text.of(SecretLabels.FIRST);
     /** Where an entry of the slow log has the words of the command. */
     private static final int WORDS = 3;
 
     private static final Set<String> TELLING = Set.of("ACL", "COMMANDLOG", "CONFIG", "SENTINEL", "SLOWLOG");
-    private static final Pattern HASH = Pattern.compile("#[0-9a-f]{64}");
+    private static final Pattern HASH = Pattern.compile("#([0-9a-f]{64})");
 
     private SecretParameters() {}
 
@@ -74,8 +74,9 @@ public final class SecretParameters {
      * Replies without the passwords in them, and without their hashes.
      *
      * @param replies in the order of the commands; there may be fewer
+     * @param labels replace passwords of the configuration and of ACL LIST
      */
-    public static List<NodeReply> masked(List<NodeReply> replies, List<NodeCommand> commands) {
+    public static List<NodeReply> masked(List<NodeReply> replies, List<NodeCommand> commands, SecretLabels labels) {
         if (commands.stream().noneMatch(command -> TELLING.contains(command.name()))) {
             // a move of slots sends thousands per second
             return replies;
@@ -86,8 +87,8 @@ public final class SecretParameters {
             shown.set(
                     i,
                     switch (commands.get(i).words()) {
-                        case "ACL GETUSER", "CONFIG GET", "SENTINEL CONFIG" -> parameters(reply);
-                        case "ACL LIST" -> each(reply, SecretParameters::withoutHashes);
+                        case "ACL GETUSER", "CONFIG GET", "SENTINEL CONFIG" -> parameters(reply, labels);
+                        case "ACL LIST" -> each(reply, rule -> withoutHashes(rule, labels));
                         // servers before 6.2 keep passwords in their slow log
                         case "SLOWLOG GET", "COMMANDLOG GET" -> each(reply, SecretParameters::entry);
                         default -> reply;
@@ -102,9 +103,9 @@ public final class SecretParameters {
                 : reply;
     }
 
-    private static NodeReply withoutHashes(NodeReply rule) {
+    private static NodeReply withoutHashes(NodeReply rule, SecretLabels labels) {
         return rule instanceof NodeReply.Text text
-                ? NodeReply.Text.of(HASH.matcher(text.exact()).replaceAll("#(hidden)"))
+                ? NodeReply.Text.of(HASH.matcher(text.exact()).replaceAll(hash -> "#" + labels.ofHash(hash.group(1))))
                 : rule;
     }
 
@@ -123,7 +124,7 @@ public final class SecretParameters {
     }
 
     /** Names and values in turn. An empty value shows that there is no password. */
-    private static NodeReply parameters(NodeReply reply) {
+    private static NodeReply parameters(NodeReply reply, SecretLabels labels) {
         if (!(reply instanceof NodeReply.Sequence sequence)) {
             return reply;
         }
@@ -132,7 +133,11 @@ public final class SecretParameters {
             boolean isSecret =
                     items.get(i - 1).text().filter(SecretParameters::isSecret).isPresent();
             if (isSecret && !isEmpty(items.get(i))) {
-                items.set(i, HIDDEN);
+                items.set(
+                        i,
+                        items.get(i) instanceof NodeReply.Text password
+                                ? NodeReply.Text.of(labels.ofPassword(password.bytes()))
+                                : HIDDEN);
             }
         }
         return new NodeReply.Sequence(items);

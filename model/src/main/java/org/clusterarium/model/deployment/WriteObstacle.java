@@ -19,5 +19,7 @@ public enum WriteObstacle {
     /** It reads its data from disk, and answers everything else with LOADING. */
     LOADING,
     /** INFO is denied to this user: any of the others may be the case. */
-    UNTOLD
+    UNTOLD,
+    /** The last rewrite of the append-only file failed. Writes go on, but the file may be missing. */
+    AOF_REWRITE
 }

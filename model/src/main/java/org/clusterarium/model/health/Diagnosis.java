@@ -149,6 +149,7 @@ public record Diagnosis(
                 case Finding.NodeSuspected f -> away.contains(f.node());
                 case Finding.NotAsked f -> away.contains(f.node());
                 case Finding.LinkDown f -> away.contains(f.from()) || away.containsAll(f.to());
+                case ServerFinding.BusPortClosed f -> away.contains(f.node());
                 case Finding.ReplicaLinkDown f -> away.contains(f.replica());
                 case Finding.ReplicaCopies f -> away.contains(f.replica());
                 case Finding.ReplicaLags f -> away.contains(f.replica());

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -20,6 +21,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** What the members of one deployment say of it, from the answers of all nodes that were asked. */
 public final class MemberViews {
@@ -27,7 +29,8 @@ public final class MemberViews {
 
     /**
      * What each node says of its deployment, in a cluster the most knowledgeable one first. A node that neither lists the
-     * others nor is listed by them is left out: it was removed, or belongs to another cluster.
+     * others nor is listed by them is left out: it was removed, or belongs to another cluster. Masters that lost their
+     * {@code nodes.conf} come last.
      */
     public static List<NodeView> of(List<NodeObservation> answers) {
         List<NodeView> views = new ArrayList<>();
@@ -40,8 +43,33 @@ public final class MemberViews {
             return ReplicationViews.of(answers);
         }
         Optional<NodeId> first = MajorityView.among(answers).flatMap(NodeObservation::id);
-        views.sort(Comparator.comparing(view -> !first.equals(Optional.of(view.observer()))));
-        return connected(views);
+        // a lone owner always sees a majority
+        views.sort(
+                Comparator.comparing((NodeView view) -> view.topology().nodes().size() == 1)
+                        .thenComparing(view -> !first.equals(Optional.of(view.observer()))));
+        return withLoneOwners(connected(views), views);
+    }
+
+    /** A lone owner belongs to the cluster if most of its slots have no other copy there. Otherwise it is an old replica, or another cluster. */
+    private static List<NodeView> withLoneOwners(List<NodeView> connected, List<NodeView> all) {
+        List<NodeView> ours = new ArrayList<>(connected);
+        for (NodeView view : all) {
+            if (view.isLoneOwner() && !ours.contains(view)) {
+                SlotSet own = view.topology().assignedSlots();
+                if (2 * own.and(copied(MergedView.of(ours))).size() < own.size()) {
+                    ours.add(view);
+                }
+            }
+        }
+        return List.copyOf(ours);
+    }
+
+    private static SlotSet copied(ClusterTopology cluster) {
+        return cluster.owners().stream()
+                .filter(owner -> !owner.has(NodeFlag.NOADDR)
+                        || cluster.replicasOf(owner.id()).stream().anyMatch(ClusterNode::isUsable))
+                .map(ClusterNode::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     /** The same with what the nodes say of themselves, for a check. */

@@ -126,6 +126,9 @@ public record NodeInfo(
             if (is(info, "aof_last_write_status", "err")) {
                 all.add(WriteObstacle.APPEND_ONLY_FILE);
             }
+            if (is(info, "aof_enabled", "1") && is(info, "aof_last_bgrewrite_status", "err")) {
+                all.add(WriteObstacle.AOF_REWRITE);
+            }
             // only there if some are wanted
             if (info.number("min_slaves_good_slaves").orElse(1) == 0) {
                 all.add(WriteObstacle.REPLICAS);

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ReplicationCheck;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -95,11 +96,13 @@ public final class FixPlanner {
         dealOut();
         PlanBuilder plan = builder();
         addTakeovers(plan);
+        addEpochs(plan);
         List<Reason> left = new ArrayList<>();
         slotsByReason.forEach((why, slots) -> left.add(
                 Reason.of(why.what(), SlotSet.ofBits(slots), why.facts().get(0))));
         addRepairs(plan, SlotRepair::settling);
-        MemberRepair members = new MemberRepair(request, Projection.after(damage.merged, plan.build()));
+        MemberRepair members =
+                new MemberRepair(request, Projection.after(damage.merged, plan.build()), damage.returned);
         members.introductions().forEach(plan::add);
         addRepairs(plan, SlotRepair::afterSettling);
         addStrays(plan);
@@ -139,6 +142,17 @@ public final class FixPlanner {
             plan.add(new PlanStep.Failover(replica, master, mode));
             plan.awaitAgreement(damage.merged.memberCount());
         });
+    }
+
+    /** The others believe a successor only with a later epoch than that of its old id. BUMPEPOCH cannot give it one, because it knows no other node. */
+    private void addEpochs(PlanBuilder plan) {
+        long epoch = DeploymentIdentity.of(damage.merged).epoch() + heirs.size();
+        for (NodeId node : damage.merged.owners().stream()
+                .flatMap(owner -> damage.successor(owner).stream())
+                .distinct()
+                .toList()) {
+            plan.add(new PlanStep.SetConfigEpoch(node, ++epoch));
+        }
     }
 
     /** A master that was told to forget the replica does not vote for it. */
@@ -210,11 +224,12 @@ public final class FixPlanner {
             }
             Optional<NodeId> heir = heir(silent.get());
             if (heir.isPresent()) {
-                if (mayTakeOver(silent.get())) {
-                    heirs.put(owner, heir.get());
-                } else {
-                    leave(slot, PlanObstacle.OWNER_REPLACEABLE, owner);
-                }
+                replace(slot, silent.get(), heir.get());
+                return;
+            }
+            Optional<NodeId> successor = damage.successor(silent.get());
+            if (successor.isPresent()) {
+                repair(slot, SlotRepair.ofLost(damage, slot, successor.get()));
                 return;
             }
             if (!request.permits(FixOption.GIVE_UP_SLOTS)) {
@@ -227,6 +242,16 @@ public final class FixPlanner {
             repair(slot, repair.get());
         } else {
             toDealOut.set(slot);
+        }
+    }
+
+    private void replace(int slot, ClusterNode lost, NodeId heir) {
+        if (ReplicationCheck.isEmptied(heir, lost, request.observation()) && !request.permits(FixOption.TAKE_OVER)) {
+            leave(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
+        } else if (mayTakeOver(lost)) {
+            heirs.put(lost.id(), heir);
+        } else {
+            leave(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
         }
     }
 

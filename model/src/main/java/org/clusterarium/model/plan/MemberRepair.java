@@ -26,12 +26,17 @@ final class MemberRepair {
     private final List<PlanStep> steps = new ArrayList<>();
     private final List<Reason> left = new ArrayList<>();
 
-    /** @param merged with the slots as they will be then */
-    MemberRepair(FixRequest request, ClusterTopology merged) {
+    /**
+     * @param merged with the slots as they will be then
+     * @param returned as {@link SlotDamage#returned}
+     */
+    MemberRepair(FixRequest request, ClusterTopology merged, List<NodeId> returned) {
         this.request = request;
         request.observation().views().forEach(view -> this.views.put(view.observer(), view.topology()));
         this.merged = merged;
-        plan();
+        // they know nothing of the members yet
+        views.keySet().removeAll(returned);
+        plan(returned);
     }
 
     List<Reason> left() {
@@ -48,10 +53,15 @@ final class MemberRepair {
         return steps;
     }
 
-    private void plan() {
+    private void plan(List<NodeId> returned) {
+        NodeId contact = request.observation().views().get(0).observer();
+        returned.stream().filter(node -> !node.equals(contact)).forEach(node -> introduce(node, contact));
+        MembershipCheck.closedBusPorts(request.observation().views(), merged)
+                .forEach(closed -> left.add(
+                        Reason.of(PlanObstacle.BUS_PORT_CLOSED, closed.node(), Integer.toString(closed.busPort()))));
         reunite();
         for (ClusterNode node : merged.nodes()) {
-            if (node.isMember()) {
+            if (node.isMember() && !returned.contains(node.id())) {
                 repair(node);
             }
         }

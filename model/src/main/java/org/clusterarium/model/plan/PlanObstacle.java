@@ -96,6 +96,8 @@ public enum PlanObstacle {
     TARGET_SILENT("{0}: these slots are moving to {1}, which does not answer and may have keys"),
     OWNER_REPLACEABLE("{0}: their owner {1} does not answer. One of its replicas can take over"),
     OWNER_SILENT("{0}: their owner {1} does not answer. It may come back with the keys"),
+    HEIR_EMPTIED(
+            "{0}: their owner {1} is gone, and its replica is empty. It has copied the server that now runs at that address"),
     COPY_NOT_TOLD(
             "{0}: it copies all data of its master again and again, because the output buffer there is too small; this user may need +config|get to read client-output-buffer-limit"),
     SILENT_HERE_ONLY(
@@ -106,6 +108,8 @@ public enum PlanObstacle {
     EMPTY_AND_ALONE("{0}: it does not belong to a cluster yet. Create a cluster with it, or add it to one"),
     MEMBER_FAILED(
             "{0}: it has failed and owns no slots. Start it again. If it is gone for good, remove it from the cluster"),
+    BUS_PORT_CLOSED(
+            "{0}: other nodes cannot connect to its bus port {1}. Check its port, its cluster-announce-bus-port and the firewall"),
     IN_ANOTHER_CLUSTER(
             "{0}: it belongs to another cluster now. CLUSTER MEET would merge both clusters. Send CLUSTER FORGET to the nodes that still list it"),
     GHOST_OWNS("{0}: it owns slots. Give them to other masters first"),
@@ -169,6 +173,8 @@ public enum PlanObstacle {
     FITS_NO_MORE("The plan no longer fits the cluster: {0}. Make a new plan"),
     MASTER_HANGS(
             "Master {0} does not answer, so a failover would lose writes. Try again after the node timeout, when the other nodes report it as failed"),
+    OLD_MASTER_LOCKED_OUT(
+            "{0} could not log in to {1} after the failover, so it would copy nothing. Set its masterauth first"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
     NOT_WHOLE(
             "The cluster has errors that must be fixed before slots can move. Plan a fix first. Errors on the page State: {0}"),

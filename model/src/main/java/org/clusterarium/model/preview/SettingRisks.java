@@ -11,7 +11,6 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.ConfigValue;
-import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
@@ -106,11 +105,8 @@ final class SettingRisks {
                 < ConfigValue.bytes(step.before()).orElse(Long.MAX_VALUE);
     }
 
-    /** Also if the node has not told its version. */
     private boolean isBefore7(ClusterNode node) {
-        return ReportedVersion.named(picture.factsOf(node.id()).version())
-                .filter(version -> version.isAtLeast(7, 0) || version.product() == ReportedVersion.Product.CLUSTERARIUM)
-                .isEmpty();
+        return picture.factsOf(node.id()).isBefore7();
     }
 
     /** A cache lives at its limit, so a limit that rises is no harm. */

@@ -73,20 +73,26 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /**
-     * The report of a Sentinel that others count among those of a master, if it answers and watches neither this name nor this server: then it does not
-     * vote. So it is after it has lost its file.
+     * The report of a Sentinel that others count among those of a master, if it answers and does not watch this server: then it does not
+     * vote. So it is after it has lost its file, or was given a wrong address.
      */
     public Optional<SentinelReport> idle(InstanceReport sentinel, MasterReport master) {
         String address = sentinel.address().hostAndPort();
         return all.stream()
                 .filter(one -> one.answers() && one.address().hostAndPort().equals(address))
-                .filter(one -> one.masters().stream()
-                        .noneMatch(watched -> watched.name().equals(master.name())
-                                || watched.instance()
-                                        .address()
-                                        .hostAndPort()
-                                        .equals(master.instance().address().hostAndPort())))
+                .filter(one -> one.masters().stream().noneMatch(watched -> isSame(watched, master)))
                 .findFirst();
+    }
+
+    /** Sentinels ask each other about an address. After a failover the one with the older epoch is corrected, if both hear each other at some server. */
+    private static boolean isSame(MasterReport one, MasterReport other) {
+        InstanceReport server = one.instance();
+        boolean isCorrected = one.configEpoch() != other.configEpoch()
+                && one.servers().stream().anyMatch(other::has);
+        boolean isSameProcess =
+                !server.id().isEmpty() && server.id().equals(other.instance().id());
+        return server.address().hostAndPort().equals(other.instance().address().hostAndPort())
+                || one.name().equals(other.name()) && (isCorrected || isSameProcess);
     }
 
     /** The same opinion without the votes that will not come. */

@@ -23,7 +23,7 @@ class HealthTest {
             HealthState.OUTAGE, """
             AddressShared ClientsPaused ClusterDown KeysHidden MasterSilent MemoryFull NoMajority NoMaster NoRedirects SentinelsDisagree
             SlotsClaimedTwice SlotsOfFailedOwner SlotsOfLostOwner SlotsWithoutOwner SplitMasters TooFewReplicas
-            HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica
+            ReplicaEmptied HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica
             """, HealthState.UNKNOWN, """
             FiguresHidden NotAsked
             """, HealthState.AT_RISK, """
@@ -39,6 +39,8 @@ class HealthTest {
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
+            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld
+            ReplicaLoginRefused
             """, HealthState.HEALTHY, """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved OutsiderCopies ReplicaBesideMaster
             ReplicasShareHost SlotsUneven

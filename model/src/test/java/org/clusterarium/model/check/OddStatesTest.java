@@ -15,7 +15,15 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -296,6 +304,75 @@ class OddStatesTest {
         ClusterTopology orphan = new ClusterTopology(
                 Shape.REPLICATION, List.of(server(0, Optional.empty()), server(1, Optional.of(id(9)))));
         assertThat(check(views(orphan, Set.of()))).contains(new Finding.ReplicaOfNoMaster(id(1), id(9)));
+    }
+
+    @Test
+    void aReplicaThatCopiedAnEmptyServerIsPromotedOnlyOnRequest() {
+        ClusterTopology replaced = Clusters.change(HEALTHY, id(0), OddStatesTest::lost);
+        ClusterObservation emptied = withKeys(replaced, 0);
+        assertThat(HealthCheck.check(emptied)).contains(new ServerFinding.ReplicaEmptied(id(3), id(0)));
+        assertThat(fix(emptied).plan().steps()).isEmpty();
+        assertThat(fix(emptied).left()).extracting(Reason::what).contains(PlanObstacle.HEIR_EMPTIED);
+        assertThat(fix(emptied, FixOption.TAKE_OVER).plan().steps())
+                .hasAtLeastOneElementOfType(PlanStep.Failover.class);
+        assertThat(fix(withKeys(replaced, 100)).plan().steps()).hasAtLeastOneElementOfType(PlanStep.Failover.class);
+    }
+
+    @Test
+    void aReplicaWithAnOldEpochOfItsMasterGetsNoVotes() {
+        ClusterTopology dead = Clusters.failed(HEALTHY, id(0));
+        long epoch = dead.node(id(0)).orElseThrow().configEpoch();
+        List<NodeView> views = new ArrayList<>(views(dead, Set.of(id(0))));
+        assertThat(check(views)).doesNotHaveAnyElementsOfTypes(ServerFinding.ReplicaEpochOld.class);
+        views.set(0, new NodeView(id(1), Clusters.change(dead, id(0), node -> with(node, 99, false))));
+        assertThat(check(views)).contains(new ServerFinding.ReplicaEpochOld(id(3), id(0), epoch, 99));
+    }
+
+    @Test
+    void aBusPortThatNoNodeReachesIsNamedByCheckAndFix() {
+        ClusterTopology seen = Clusters.change(
+                HEALTHY,
+                id(4),
+                node -> with(node, node.configEpoch(), false)
+                        .at(new NodeAddress(
+                                node.address().host(), node.address().port(), 1234)));
+        List<NodeView> views = new ArrayList<>(views(seen, Set.of(id(4))));
+        views.add(new NodeView(id(4), HEALTHY));
+        assertThat(check(views)).containsExactly(new ServerFinding.BusPortClosed(id(4), 1234));
+        assertThat(fix(ClusterObservation.of(views)).left())
+                .containsExactly(Reason.of(PlanObstacle.BUS_PORT_CLOSED, id(4), "1234"));
+
+        views = new ArrayList<>(views(HEALTHY, Set.of(id(0))));
+        views.add(new NodeView(id(0), seen));
+        assertThat(check(views)).as("one link").containsExactly(new Finding.LinkDown(id(0), List.of(id(4))));
+    }
+
+    private static ClusterNode with(ClusterNode node, long epoch, boolean isLinked) {
+        return new ClusterNode(
+                node.id(),
+                node.address(),
+                "",
+                node.flags(),
+                node.masterId(),
+                0,
+                0,
+                epoch,
+                isLinked,
+                node.slots(),
+                List.of());
+    }
+
+    private static ClusterObservation withKeys(ClusterTopology topology, long keysOfReplica) {
+        return new ClusterObservation(
+                views(topology, Set.of(id(0))),
+                Map.of(),
+                Map.of(id(3), new NodeFacts(keysOfReplica, 0, 0, 0, true)),
+                Map.of(),
+                Map.of());
+    }
+
+    private static FixPlan fix(ClusterObservation observation, FixOption... options) {
+        return FixPlanner.plan(new FixRequest(observation, SlotHoldings.NONE, Set.of(options)));
     }
 
     private static ClusterNode server(int number, Optional<NodeId> master) {

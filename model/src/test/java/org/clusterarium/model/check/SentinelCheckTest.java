@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -249,6 +250,54 @@ class SentinelCheckTest {
 
         assertThat(SentinelCheck.check(new SentinelReports(all), Optional.empty()))
                 .contains(new SentinelFinding.IdTwice(Sentinels.id(1), "10.0.0.1:26379, 10.0.0.9:26379"));
+    }
+
+    @Test
+    void clonesGetNoAdviceToLowerTheQuorum() {
+        SentinelReport first = new Sentinels(1).reports().all().getFirst();
+        SentinelReport clone =
+                new SentinelReport(Sentinels.sentinel(2), first.id(), "another", true, 1, false, "", first.masters());
+        assertThat(HealthCheck.check(Optional.empty(), new SentinelReports(List.of(first, clone))))
+                .containsExactly(new SentinelFinding.IdTwice(Sentinels.id(1), "10.0.0.1:26379, 10.0.0.2:26379"));
+    }
+
+    /** Its epoch is not older, so the others never correct it. Host 2 is a replica, and host 9 a stranger. */
+    @Test
+    void aSentinelThatWatchesAnotherServerUnderTheSameNameDoesNotVote() {
+        for (int host : List.of(2, 9)) {
+            List<SentinelReport> all =
+                    new ArrayList<>(new Sentinels(3).reports().all());
+            MasterReport right = all.get(2).masters().getFirst();
+            InstanceReport wrong =
+                    new InstanceReport(Sentinels.server(host), "run" + host, Set.of("master"), 200, 200, 0);
+            all.set(
+                    2,
+                    all.get(2)
+                            .with(List.of(new MasterReport(
+                                    NAME, wrong, right.settings(), 0, "", 100, false, List.of(), List.of()))));
+            SentinelReports reports = new SentinelReports(all);
+            assertThat(FailoverOutlook.of(reports, NAME))
+                    .extracting(FailoverOutlook::usable, FailoverOutlook::spare)
+                    .containsExactly(2, 0);
+            assertThat(SentinelCheck.check(reports, Optional.empty()))
+                    .anyMatch(finding -> finding.state() == HealthState.OUTAGE)
+                    .doesNotHaveAnyElementsOfTypes(SentinelFinding.Idle.class);
+        }
+    }
+
+    @Test
+    void anOldMasterAtANewAddressIsWatchedByNoSentinel() {
+        NodeId old = AddressId.of(Sentinels.server(9));
+        ClusterNode node = ClusterNode.of(old, Sentinels.server(9), NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY);
+        Optional<ClusterObservation> servers = Optional.of(ClusterObservation.of(
+                List.of(new NodeView(old, new ClusterTopology(Shape.REPLICATION, List.of(node))))));
+        SentinelReports reports = new Sentinels(3).reports();
+        assertThat(HealthCheck.check(servers, reports.with(Map.of(old, OrderTrial.FINE))))
+                .containsExactly(new SentinelFinding.MasterUnwatched(old));
+        OrderTrial connected = new OrderTrial("default", Set.of(), Set.of(), false);
+        assertThat(SentinelCheck.check(reports.with(Map.of(old, connected)), servers))
+                .as("Sentinels know it by another address")
+                .isEmpty();
     }
 
     @Test

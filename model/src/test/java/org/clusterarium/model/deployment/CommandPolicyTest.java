@@ -177,7 +177,8 @@ class CommandPolicyTest {
     private static List<String> shown(String line, String... items) {
         List<NodeReply> reply =
                 Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList();
-        return SecretParameters.masked(List.of(new NodeReply.Sequence(reply)), List.of(command(line)))
+        return SecretParameters.masked(
+                        List.of(new NodeReply.Sequence(reply)), List.of(command(line)), new SecretLabels())
                 .getFirst()
                 .items()
                 .stream()
@@ -233,7 +234,8 @@ class CommandPolicyTest {
                         Stream.of(words).<NodeReply>map(NodeReply.Text::of).toList())));
         NodeReply shown = SecretParameters.masked(
                         List.of(new NodeReply.Sequence(List.of(entry))),
-                        List.of(NodeCommand.of("SLOWLOG", "GET", "10")))
+                        List.of(NodeCommand.of("SLOWLOG", "GET", "10")),
+                        new SecretLabels())
                 .getFirst();
         NodeReply.Sequence first =
                 (NodeReply.Sequence) ((NodeReply.Sequence) shown).items().getFirst();

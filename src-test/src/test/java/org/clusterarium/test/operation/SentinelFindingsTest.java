@@ -135,6 +135,8 @@ class SentinelFindingsTest {
             Files.move(folder.resolve("gone"), group.sentinelHome(1));
             group.startSentinel(2, "sentinel myid " + group.sentinel(1, "SENTINEL", "MYID") + "\n");
             assertThat(doctor.findings(1, group.sentinelAddress(2))).contains("SentinelIdTwice");
+            // also from one address, although the two never list each other
+            doctor.awaitFindings("SentinelIdTwice");
             Signals.suspend(group.sentinelProcess(1));
             assertThat(doctor.findings(2)).isNotEmpty();
             Signals.proceed(group.sentinelProcess(1));

@@ -88,6 +88,13 @@ public final class Evidence {
             case ServerFinding.NoSpareReplica f -> List.of(f.master());
             case ServerFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
             case ServerFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
+            case ServerFinding.ReplicaLoginRefused f -> List.of(f.node());
+            case ServerFinding.ReplicaDropsWrites f -> List.of(f.replica(), f.master());
+            case ServerFinding.BufferBelowBacklog f -> List.of(f.node());
+            case ServerFinding.ReplicaEmptied f -> List.of(f.replica());
+            case ServerFinding.ReplicaEpochOld f -> List.of(f.replica(), f.master());
+            case ServerFinding.BusPortClosed f -> List.of(f.node());
+            case ServerFinding.AofRewriteFailed f -> List.of(f.node());
             case ServerFinding.HostnamesMissing f -> f.nodes();
             case ServerFinding.ClientsAlmostFull f -> List.of(f.node());
             case ServerFinding.ReplicaMissing f -> List.of();
@@ -112,6 +119,7 @@ public final class Evidence {
             case SentinelFinding.HidesInfo f -> List.of(f.server());
             case SentinelFinding.OutOfReach f -> List.of(f.server());
             case SentinelFinding.WatchedTwice f -> List.of(f.server());
+            case SentinelFinding.MasterUnwatched f -> List.of(f.server());
             case SentinelFinding.RestartsEmpty f -> List.of(f.server());
             default -> List.of();
         };

@@ -277,6 +277,16 @@ public final class FindingWords {
             case ServerFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
             case ServerFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
             case ServerFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
+            case ServerFinding.ReplicaLoginRefused f -> of(node(f.node()), nodes(f.refusedBy()));
+            case ServerFinding.ReplicaDropsWrites f ->
+                of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
+            case ServerFinding.BufferBelowBacklog f ->
+                of(node(f.node()), f.option(), quantities.bytes(f.limitBytes()), quantities.bytes(f.backlogBytes()));
+            case ServerFinding.ReplicaEmptied f -> of(node(f.replica()), node(f.master()));
+            case ServerFinding.ReplicaEpochOld f ->
+                of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
+            case ServerFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
+            case ServerFinding.AofRewriteFailed f -> of(node(f.node()));
             case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));
             case ServerFinding.ClientsAlmostFull f -> of(node(f.node()));
             case ServerFinding.ImportRepeats f ->
@@ -330,6 +340,7 @@ public final class FindingWords {
             case SentinelFinding.DownAfterShort f ->
                 of(f.master(), Long.toString(f.pauseMillis()), Long.toString(f.downAfterMillis()));
             case SentinelFinding.WatchedTwice f -> of(f.master(), f.other(), node(f.server()));
+            case SentinelFinding.MasterUnwatched f -> of(node(f.server()));
             case SentinelFinding.RestartsEmpty f -> of(node(f.server()));
         };
     }

@@ -65,6 +65,9 @@ public final class Preflight {
         }
         StepContext context = StepContext.ask(servers, plan, now, options);
         Rights.require(context, plan.steps());
+        if (plan.kind() != PlanKind.UNDO) {
+            new LoginGuard(servers.gateway(), now).require(plan.steps());
+        }
         if (plan.kind() == PlanKind.RESTORE) {
             new TargetCluster(
                             servers.gateway(),

@@ -1,8 +1,10 @@
 package org.clusterarium.app.servers.lab;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -46,7 +48,10 @@ public final class TwinMaker {
                 .filter(values -> !values.isEmpty())
                 .findFirst()
                 .orElse(Map.of());
-        return new Scenario.Copied(Twin.of(shown, settings));
+        // a simulated node has no use for the large buffers of a real one
+        Map<String, String> copied = new HashMap<>(settings);
+        ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
+        return new Scenario.Copied(Twin.of(shown, copied));
     }
 
     /** Answers of the commands that keep the picture up to date. */

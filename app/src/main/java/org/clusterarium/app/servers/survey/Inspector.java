@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.servers.survey.SlotMeasurement.Figures;
 import org.clusterarium.app.servers.survey.SlotMeasurement.TrafficSample;
@@ -26,6 +27,8 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ReplicaLogin;
+import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -264,7 +267,7 @@ public final class Inspector {
         // one by one: servers before 7.0 take only one parameter, and one that is unknown gives nothing
         List<NodeReply> replies = questions.ask(
                 node,
-                ConfigurationCheck.asked().stream()
+                Stream.concat(ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                         .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
                         .toList());
         Map<String, String> configuration = new LinkedHashMap<>();
@@ -283,6 +286,7 @@ public final class Inspector {
             if (!users.isEmpty()) {
                 configuration.put(ConfigurationCheck.USERS, users);
             }
+            configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.QUESTIONS)));
         }
         return configuration;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -37,6 +37,7 @@ public final class SentinelFinder {
     private static final NodeCommand LISTEN = NodeCommand.of("SUBSCRIBE", SentinelChannels.HELLO);
     private static final Pattern SENTINEL =
             Pattern.compile("(?m)^.*\\baddr=\\[?([^\\s\\]]+)]?:[0-9]+ .*\\bname=sentinel-([0-9a-f]{8})-\\S+ ");
+    private static final Pattern SUBSCRIPTION = Pattern.compile(" name=sentinel-[0-9a-f]{8}-pubsub ");
 
     private final WorkGateway gateway;
 
@@ -51,8 +52,9 @@ public final class SentinelFinder {
      */
     public List<NodeAddress> at(Collection<NodeAddress> servers) {
         Map<String, String> hosts = new LinkedHashMap<>();
-        Map<String, NodeAddress> greeted = new ConcurrentHashMap<>();
+        Set<Hello> greeted = new CopyOnWriteArraySet<>();
         int heard = 0;
+        int expected = 0;
         for (NodeAddress server : servers) {
             NodeReply reply = gateway.watcher()
                     .send(server, CLIENTS)
@@ -61,15 +63,17 @@ public final class SentinelFinder {
                     .join();
             Map<String, String> connected = hosts(reply.text().orElse(""));
             hosts.putAll(connected);
+            expected = Math.max(
+                    Math.max(expected, hosts.size()), subscriptions(reply.text().orElse("")));
             // where CLIENT was renamed, Sentinels can still be heard
             boolean isRenamed = reply instanceof NodeReply.Failure refused
                     && refused.message().startsWith("ERR unknown command");
             if (!connected.isEmpty() || isRenamed) {
-                listen(server, hosts, greeted);
+                listen(server, expected, greeted);
                 heard++;
             }
             // where writes are paused or refused, greetings are too: then they are heard at another server
-            if (heard == MOST_HEARD || heard > 0 && greeted.keySet().containsAll(hosts.keySet())) {
+            if (heard == MOST_HEARD || heard > 0 && greeted.size() >= expected) {
                 break;
             }
         }
@@ -86,15 +90,18 @@ public final class SentinelFinder {
         return hosts;
     }
 
+    /** A Sentinel subscribes once for each name under which it watches the server. Sentinels with the same id count apart. */
+    static int subscriptions(String clients) {
+        return (int) SUBSCRIPTION.matcher(clients).results().count();
+    }
+
     /** Waits until each has greeted. */
-    private void listen(NodeAddress server, Map<String, String> hosts, Map<String, NodeAddress> greeted) {
-        CountDownLatch missing = new CountDownLatch(Math.max(1, hosts.size() - greeted.size()));
+    private void listen(NodeAddress server, int expected, Set<Hello> greeted) {
+        CountDownLatch missing = new CountDownLatch(Math.max(1, expected - greeted.size()));
         Optional<Subscription> subscription = gateway.subscribe(
                 server,
                 LISTEN,
-                (channel, message) -> hello(message)
-                        .filter(hello -> greeted.put(hello.id(), hello.address()) == null)
-                        .ifPresent(hello -> missing.countDown()));
+                (channel, message) -> hello(message).filter(greeted::add).ifPresent(hello -> missing.countDown()));
         try {
             if (subscription.isPresent()) {
                 missing.await(HELLO_MILLIS, TimeUnit.MILLISECONDS);
@@ -107,23 +114,28 @@ public final class SentinelFinder {
     }
 
     /** Of those that are not heard, because this user may not subscribe, the usual port is a guess. */
-    private List<NodeAddress> found(Map<String, String> hosts, Map<String, NodeAddress> greeted) {
+    private List<NodeAddress> found(Map<String, String> hosts, Set<Hello> hellos) {
+        List<NodeAddress> greeted = hellos.stream().map(Hello::address).toList();
         Set<NodeAddress> connected = new LinkedHashSet<>();
         hosts.forEach((id, host) -> {
-            NodeAddress address = greeted.getOrDefault(id, new NodeAddress(host, USUAL_PORT, 0));
+            NodeAddress address = hellos.stream()
+                    .filter(hello -> hello.id().equals(id))
+                    .map(Hello::address)
+                    .findFirst()
+                    .orElse(new NodeAddress(host, USUAL_PORT, 0));
             if (address.host().equals(host)) {
                 connected.add(address);
             }
         });
         // every client can call itself a Sentinel, and greet in the name of any address if it may publish
-        gateway.watcher().guessed(greeted.values(), false);
+        gateway.watcher().guessed(greeted, false);
         gateway.watcher().guessed(connected, false);
         Set<NodeAddress> found = new LinkedHashSet<>(connected);
-        found.addAll(greeted.values());
+        found.addAll(greeted);
         return new ArrayList<>(found);
     }
 
-    private record Hello(String id, NodeAddress address) {}
+    private record Hello(String id, NodeAddress address, String master) {}
 
     /** {@code ip,port,id,epoch,name,…}. */
     private static Optional<Hello> hello(String message) {
@@ -131,7 +143,9 @@ public final class SentinelFinder {
         boolean isHello = fields.length >= 8 && fields[1].matches("[1-9][0-9]{0,4}") && fields[2].length() >= 8;
         return isHello && Integer.parseInt(fields[1]) <= MOST_PORT
                 ? Optional.of(new Hello(
-                        fields[2].substring(0, 8), new NodeAddress(fields[0], Integer.parseInt(fields[1]), 0)))
+                        fields[2].substring(0, 8),
+                        new NodeAddress(fields[0], Integer.parseInt(fields[1]), 0),
+                        fields[4]))
                 : Optional.empty();
     }
 }

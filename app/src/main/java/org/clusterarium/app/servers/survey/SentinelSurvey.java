@@ -119,6 +119,26 @@ public final class SentinelSurvey {
                 : reports;
     }
 
+    /**
+     * Where the Sentinels of these servers are, if more are connected there than are known; otherwise nothing. Sentinels with the same id never list each other.
+     *
+     * @param servers where they are reached
+     */
+    public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
+        Map<NodeAddress, Integer> connected = NodeQueries.each(
+                servers,
+                server -> gateway.watcher()
+                        .send(server, SentinelTrials.SUBSCRIBERS)
+                        .thenApply(clients ->
+                                SentinelFinder.subscriptions(clients.text().orElse("")))
+                        .exceptionally(refused -> 0));
+        return new SentinelFinder(gateway)
+                .at(servers.stream()
+                        .filter(server ->
+                                connected.getOrDefault(server, 0) > known.all().size())
+                        .toList());
+    }
+
     private static List<InstanceReport> others(SentinelReport one) {
         return one.masters().stream()
                 .flatMap(master -> master.sentinels().stream())

@@ -31,8 +31,9 @@ public final class SentinelTrials {
     private static final List<String> NEEDED =
             List.of("CLIENT", "CONFIG", "EXEC", "MULTI", "PUBLISH", "SLAVEOF", "SUBSCRIBE");
 
+    static final NodeCommand SUBSCRIBERS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
     private static final List<NodeCommand> QUESTIONS = List.of(
-            NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub"),
+            SUBSCRIBERS,
             NodeCommand.of(
                     Stream.concat(Stream.of("COMMAND", "INFO"), NEEDED.stream()).toArray()));
     private static final Pattern USER = Pattern.compile("(?m)^.* name=sentinel-[0-9a-f]{8}-\\S+ .*\\buser=(\\S+)");

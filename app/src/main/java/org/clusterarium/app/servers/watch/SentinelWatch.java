@@ -54,6 +54,7 @@ public final class SentinelWatch implements AutoCloseable {
     private volatile boolean closed;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile Map<NodeId, OrderTrial> trials = Map.of();
+    private volatile List<NodeAddress> unlisted = List.of();
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
 
@@ -146,7 +147,7 @@ public final class SentinelWatch implements AutoCloseable {
 
     private void look() {
         if (!latest.isEmpty()) {
-            latest = survey.of(List.of(), latest).with(trials);
+            latest = survey.of(unlisted, latest).with(trials);
             tryOrders();
         }
         if (latest.all().stream().noneMatch(SentinelReport::answers)) {
@@ -169,6 +170,7 @@ public final class SentinelWatch implements AutoCloseable {
             SentinelTrials.ask(gateway.watcher(), List.copyOf(ways.keySet()))
                     .forEach((way, trial) -> found.put(ways.getOrDefault(way, AddressId.of(way)), trial));
             trials = Map.copyOf(found);
+            unlisted = survey.unlisted(List.copyOf(ways.keySet()), latest);
         });
     }
 

@@ -16,4 +16,14 @@ class SentinelFinderTest {
                 .isEmpty();
         assertThat(SentinelFinder.hosts("")).isEmpty();
     }
+
+    @Test
+    void sentinelsWithTheSameIdCountApart() {
+        String clients = """
+                id=6 addr=10.0.0.7:40021 name=sentinel-11111111-cmd age=8
+                id=7 addr=10.0.0.7:40022 name=sentinel-11111111-pubsub age=8
+                id=8 addr=10.0.0.8:40022 name=sentinel-11111111-pubsub age=8
+                """;
+        assertThat(SentinelFinder.subscriptions(clients)).isEqualTo(2);
+    }
 }

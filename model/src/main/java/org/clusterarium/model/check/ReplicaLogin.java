@@ -1,0 +1,99 @@
+package org.clusterarium.model.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SecretLabels;
+
+/**
+ * Whether a server could log in to another one as its replica. A wrong {@code masterauth} shows only when the replica connects again.
+ *
+ * <p>A login is written {@code user#password}, with a {@linkplain SecretLabels label} for the password. The user is empty without {@code masteruser}.
+ */
+public final class ReplicaLogin {
+    /** All replies must come through one gateway, so that their labels can be compared. */
+    public static final List<NodeCommand> QUESTIONS = List.of(
+            NodeCommand.of("CONFIG", "GET", "masterauth"),
+            NodeCommand.of("CONFIG", "GET", "masteruser"),
+            NodeCommand.of("CONFIG", "GET", "requirepass"),
+            NodeCommand.of("ACL", "LIST"));
+
+    private static final String SENT = "login-sent";
+    private static final String ACCEPTED = "logins-accepted";
+    private static final String WITHOUT_PASSWORD = "#";
+    private static final String ANY = "*";
+
+    private ReplicaLogin() {}
+
+    /**
+     * What a server sends and accepts, as entries of its settings. What it does not tell is absent.
+     *
+     * @param replies to {@link #QUESTIONS}; fewer if the server fell silent
+     */
+    public static Map<String, String> settings(List<NodeReply> replies) {
+        if (replies.size() < QUESTIONS.size()) {
+            return Map.of();
+        }
+        Map<String, String> settings = new HashMap<>();
+        Optional<String> user = value(replies.get(1));
+        label(replies.get(0))
+                .ifPresent(password ->
+                        settings.put(SENT, password.isEmpty() ? WITHOUT_PASSWORD : user.orElse("") + "#" + password));
+        List<NodeReply> rules = replies.get(3).items();
+        if (!rules.isEmpty()) {
+            List<String> logins = new ArrayList<>();
+            rules.forEach(
+                    rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
+            settings.put(ACCEPTED, String.join(" ", logins));
+        } else if (user.isEmpty()) {
+            // before 6.0 there are no users, and no masteruser
+            label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));
+        } else {
+            // the rules are denied, and may have more passwords than requirepass
+            label(replies.get(2)).filter(password -> !password.isEmpty()).ifPresent(any -> settings.put(ACCEPTED, ANY));
+        }
+        return settings;
+    }
+
+    private static Optional<String> value(NodeReply pair) {
+        return pair.items().size() == 2 ? pair.items().get(1).text() : Optional.empty();
+    }
+
+    private static Optional<String> label(NodeReply pair) {
+        return value(pair).filter(text -> text.isEmpty() || SecretLabels.isLabel(text));
+    }
+
+    /** The default user without a password refuses AUTH with one argument. */
+    private static List<String> logins(List<String> rule) {
+        if (!rule.contains("on") || rule.size() < 2) {
+            return List.of();
+        }
+        String user = rule.get(1);
+        boolean isDefault = user.equals("default");
+        if (rule.contains("nopass")) {
+            return isDefault ? List.of(WITHOUT_PASSWORD, user + "#" + ANY) : List.of(user + "#" + ANY);
+        }
+        return rule.stream()
+                .filter(word -> word.startsWith("#") && SecretLabels.isLabel(word.substring(1)))
+                .flatMap(password -> isDefault ? Stream.of(password, user + password) : Stream.of(user + password))
+                .toList();
+    }
+
+    /** False if one of them has not told enough. Both maps contain the entries of {@link #settings}. */
+    public static boolean isRefused(Map<String, String> replica, Map<String, String> master) {
+        String login = replica.get(SENT);
+        String accepted = master.get(ACCEPTED);
+        if (login == null || accepted == null) {
+            return false;
+        } else if (accepted.equals(ANY)) {
+            return login.equals(WITHOUT_PASSWORD);
+        }
+        String anyPassword = login.substring(0, login.lastIndexOf('#') + 1) + ANY;
+        return Stream.of(accepted.split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));
+    }
+}

@@ -1,0 +1,135 @@
+package org.clusterarium.model.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.model.plan.Clusters.id;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SecretLabels;
+import org.clusterarium.model.deployment.SecretParameters;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** States that CONFIG SET accepts with OK. Node 3 is the replica of master 0. */
+class ReplicaSettingCheckTest {
+    private static final ClusterTopology CLUSTER = Clusters.fresh(3, 0, 1);
+    /** SHA-256 of "secret". */
+    private static final String HASH = "#2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
+
+    private static final NodeReply DENIED = new NodeReply.Failure("NOPERM");
+
+    private final SecretLabels labels = new SecretLabels();
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',     '',   default on nopass,                    false",
+        "secret, '',   default on nopass,                    true",
+        "'',     '',   default on HASH,                      true",
+        "secret, '',   default on HASH,                      false",
+        "older,  '',   default on HASH,                      true",
+        "secret, '',   default on OTHER HASH,                false",
+        "secret, '',   default off HASH;sync on HASH,        true",
+        "secret, sync, default off nopass;sync on HASH,      false",
+        "'',     sync, default off nopass;sync on nopass,    true",
+        "older,  sync, default off nopass;sync on nopass,    false",
+        "secret, sync, default on HASH,                      true"
+    })
+    void aLoginIsComparedWithTheRulesOfTheMaster(String password, String user, String rules, boolean isRefused) {
+        NodeReply list = texts(Stream.of(rules.split(";"))
+                .map(rule -> "user " + rule.replace("HASH", HASH).replace("OTHER", "#" + "a".repeat(64)) + " +@all")
+                .toArray(String[]::new));
+        assertThat(ReplicaLogin.isRefused(login(password, user, "", DENIED), login("", "", "", list)))
+                .isEqualTo(isRefused);
+    }
+
+    @Test
+    void withoutTheRulesOnlyAMissingPasswordIsKnownToFail() {
+        Map<String, String> master = login("", "", "secret", DENIED);
+        assertThat(ReplicaLogin.isRefused(login("", "", "", DENIED), master)).isTrue();
+        assertThat(ReplicaLogin.isRefused(login("second", "", "", DENIED), master))
+                .isFalse();
+        assertThat(ReplicaLogin.isRefused(Map.of(), master)).isFalse();
+    }
+
+    @Test
+    void anOldMasterWithoutMasterauthIsNamedBeforeTheFailover() {
+        Map<String, String> master = before6("", "secret");
+        Map<String, String> replica = before6("secret", "secret");
+        assertThat(check("5.0.14", master, replica))
+                .containsExactly(new ServerFinding.ReplicaLoginRefused(id(0), List.of(id(3))));
+        assertThat(check("5.0.14", replica, before6("older", "secret")))
+                .containsExactly(new ServerFinding.ReplicaLoginRefused(id(3), List.of(id(0))));
+        assertThat(check("5.0.14", replica, replica)).isEmpty();
+        assertThat(replica.toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void limitsHarmReplicationBeforeRedis7() {
+        Map<String, String> master = Map.of(
+                "repl-backlog-size",
+                "4000",
+                "proto-max-bulk-len",
+                "9000",
+                "client-output-buffer-limit",
+                "slave 8000 3000 60");
+        Map<String, String> replica = Map.of("proto-max-bulk-len", "5000", "client-query-buffer-limit", "2000");
+        assertThat(check("6.2.14", master, replica))
+                .containsExactly(
+                        new ServerFinding.BufferBelowBacklog(id(0), "client-output-buffer-limit", 3000, 4000),
+                        new ServerFinding.BufferBelowBacklog(id(3), "client-query-buffer-limit", 2000, 4000),
+                        new ServerFinding.ReplicaDropsWrites(id(3), id(0), 5000));
+        assertThat(check("7.0.15", master, replica)).isEmpty();
+        assertThat(check("6.2.14", replica, master)).isEmpty();
+    }
+
+    @Test
+    void aFailedRewriteIsARiskAndRefusesNoWrites() {
+        String failed = "7.0.15\r\naof_last_write_status:ok\r\naof_last_bgrewrite_status:err\r\naof_enabled:";
+        assertThat(check(failed + 1, Map.of(), Map.of()))
+                .containsExactly(new ServerFinding.AofRewriteFailed(id(0)), new ServerFinding.AofRewriteFailed(id(3)));
+        assertThat(WriteCheck.refusals(facts(failed + 1), Map.of())).isEmpty();
+        assertThat(check(failed + 0, Map.of(), Map.of())).isEmpty();
+    }
+
+    private Map<String, String> before6(String sent, String wanted) {
+        return settings(
+                texts("masterauth", sent),
+                texts(),
+                texts("requirepass", wanted),
+                new NodeReply.Failure("ERR unknown command"));
+    }
+
+    private Map<String, String> login(String sent, String user, String wanted, NodeReply rules) {
+        return settings(texts("masterauth", sent), texts("masteruser", user), texts("requirepass", wanted), rules);
+    }
+
+    private Map<String, String> settings(NodeReply... replies) {
+        return ReplicaLogin.settings(SecretParameters.masked(List.of(replies), ReplicaLogin.QUESTIONS, labels));
+    }
+
+    private static NodeReply texts(String... items) {
+        return new NodeReply.Sequence(
+                Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList());
+    }
+
+    /** @param info the version, and further lines of INFO */
+    private static NodeFacts facts(String info) {
+        return NodeFacts.of(NodeInfo.parse("redis_version:" + info + "\r\n"), false);
+    }
+
+    private static List<Finding> check(String info, Map<String, String> master, Map<String, String> replica) {
+        return HealthCheck.check(new ClusterObservation(
+                List.of(new NodeView(id(0), CLUSTER)),
+                Map.of(),
+                Map.of(id(0), facts(info), id(3), facts(info)),
+                Map.of(),
+                Map.of(id(0), master, id(3), replica)));
+    }
+}
