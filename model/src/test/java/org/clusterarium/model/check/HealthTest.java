@@ -39,7 +39,7 @@ class HealthTest {
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
-            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld
+            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites
             ReplicaLoginRefused
             """, HealthState.HEALTHY, """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved OutsiderCopies ReplicaBesideMaster

@@ -119,24 +119,17 @@ public final class SentinelSurvey {
                 : reports;
     }
 
-    /**
-     * Where the Sentinels of these servers are, if more are connected there than are known; otherwise nothing. Sentinels with the same id never list each other.
-     *
-     * @param servers where they are reached
-     */
+    /** Finds the Sentinels of those servers that have more of them than are known. Sentinels with the same id never list each other. */
     public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
-        Map<NodeAddress, Integer> connected = NodeQueries.each(
+        Map<NodeAddress, NodeReply> clients = NodeQueries.each(
                 servers,
                 server -> gateway.watcher()
                         .send(server, SentinelTrials.SUBSCRIBERS)
-                        .thenApply(clients ->
-                                SentinelFinder.subscriptions(clients.text().orElse("")))
-                        .exceptionally(refused -> 0));
-        return new SentinelFinder(gateway)
-                .at(servers.stream()
-                        .filter(server ->
-                                connected.getOrDefault(server, 0) > known.all().size())
-                        .toList());
+                        .exceptionally(refused -> new NodeReply.Nothing()));
+        int count = known.all().size();
+        clients.values()
+                .removeIf(reply -> SentinelFinder.subscriptions(reply.text().orElse("")) <= count);
+        return new SentinelFinder(gateway).at(clients.keySet());
     }
 
     private static List<InstanceReport> others(SentinelReport one) {
