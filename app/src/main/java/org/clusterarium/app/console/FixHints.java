@@ -43,7 +43,7 @@ final class FixHints {
 
     static Optional<String> of(PlanObstacle left) {
         return switch (left) {
-            case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
+            case OWNER_REPLACEABLE, HEIR_EMPTIED -> Optional.of(TAKE_OVER);
             case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);
             case MEMBER_FAILED -> Optional.of(FORGET);
             default -> Optional.empty();

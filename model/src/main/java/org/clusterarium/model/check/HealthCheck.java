@@ -107,13 +107,16 @@ public final class HealthCheck {
         return down.isEmpty() ? List.of() : List.of(new Finding.ClusterDown(down));
     }
 
-    /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. */
+    /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. Sentinels with one id miscount each other. */
     static boolean isExplained(Finding finding, List<Finding> all) {
         return switch (finding) {
             case SentinelFinding.Refuses f ->
                 all.contains(new Finding.DiskRefused(f.server(), true))
                         || all.contains(new Finding.DiskRefused(f.server(), false));
             case SentinelFinding.OutOfReach f -> all.contains(new Finding.ClientsPaused(f.server()));
+            case SentinelFinding.QuorumTooHigh _, SentinelFinding.Few _ ->
+                all.stream().anyMatch(SentinelFinding.IdTwice.class::isInstance);
+            case Finding.MasterWithoutReplica f -> all.contains(new SentinelFinding.MasterUnwatched(f.master()));
             default -> false;
         };
     }

@@ -160,15 +160,35 @@ public final class MembershipCheck {
     private void checkLinks() {
         for (NodeView view : views) {
             List<NodeId> down = view.topology().nodes().stream()
-                    .filter(node -> !node.linkConnected()
-                            && node.isUsable()
-                            && !node.id().equals(view.observer()))
+                    .filter(node -> isUnlinked(node) && !node.id().equals(view.observer()))
                     .map(ClusterNode::id)
                     .toList();
             if (!down.isEmpty()) {
                 findings.add(new Finding.LinkDown(view.observer(), down));
             }
         }
+        findings.addAll(0, closedBusPorts(views, merged));
+    }
+
+    /** Nodes that answer and have all their own links, while most others cannot connect to the address that they announce. */
+    public static List<ServerFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
+        List<ServerFinding.BusPortClosed> closed = new ArrayList<>();
+        for (NodeView own : views) {
+            List<ClusterNode> unlinked = views.stream()
+                    .flatMap(view -> view.topology().node(own.observer()).stream()
+                            .filter(node -> isUnlinked(node) && !isSoughtElsewhere(node, view, merged)))
+                    .toList();
+            if (2 * unlinked.size() >= views.size()
+                    && own.topology().nodes().stream().noneMatch(MembershipCheck::isUnlinked)) {
+                closed.add(new ServerFinding.BusPortClosed(
+                        own.observer(), unlinked.get(0).address().busPort()));
+            }
+        }
+        return closed;
+    }
+
+    private static boolean isUnlinked(ClusterNode node) {
+        return !node.linkConnected() && node.isUsable();
     }
 
     /** A node that was never met is without a port, too. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -20,6 +21,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** What the members of one deployment say of it, from the answers of all nodes that were asked. */
 public final class MemberViews {
@@ -27,7 +29,8 @@ public final class MemberViews {
 
     /**
      * What each node says of its deployment, in a cluster the most knowledgeable one first. A node that neither lists the
-     * others nor is listed by them is left out: it was removed, or belongs to another cluster.
+     * others nor is listed by them is left out: it was removed, or belongs to another cluster. Masters that lost their
+     * {@code nodes.conf} come last.
      */
     public static List<NodeView> of(List<NodeObservation> answers) {
         List<NodeView> views = new ArrayList<>();
@@ -41,7 +44,20 @@ public final class MemberViews {
         }
         Optional<NodeId> first = MajorityView.among(answers).flatMap(NodeObservation::id);
         views.sort(Comparator.comparing(view -> !first.equals(Optional.of(view.observer()))));
-        return connected(views);
+        return withLoneOwners(connected(views), views);
+    }
+
+    /** A lone owner belongs to the cluster if most of its slots have no owner there. Otherwise it is an old replica, or another cluster. */
+    private static List<NodeView> withLoneOwners(List<NodeView> connected, List<NodeView> all) {
+        List<NodeView> ours = new ArrayList<>(connected);
+        for (NodeView view : all) {
+            SlotSet own = view.topology().assignedSlots();
+            if (view.isLoneOwner()
+                    && 2 * own.and(MergedView.of(ours).assignedSlots()).size() < own.size()) {
+                ours.add(view);
+            }
+        }
+        return ours;
     }
 
     /** The same with what the nodes say of themselves, for a check. */

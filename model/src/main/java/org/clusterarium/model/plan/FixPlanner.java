@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ReplicationCheck;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -210,11 +211,7 @@ public final class FixPlanner {
             }
             Optional<NodeId> heir = heir(silent.get());
             if (heir.isPresent()) {
-                if (mayTakeOver(silent.get())) {
-                    heirs.put(owner, heir.get());
-                } else {
-                    leave(slot, PlanObstacle.OWNER_REPLACEABLE, owner);
-                }
+                replace(slot, silent.get(), heir.get());
                 return;
             }
             if (!request.permits(FixOption.GIVE_UP_SLOTS)) {
@@ -227,6 +224,16 @@ public final class FixPlanner {
             repair(slot, repair.get());
         } else {
             toDealOut.set(slot);
+        }
+    }
+
+    private void replace(int slot, ClusterNode lost, NodeId heir) {
+        if (ReplicationCheck.isEmptied(heir, lost, request.observation()) && !request.permits(FixOption.TAKE_OVER)) {
+            leave(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
+        } else if (mayTakeOver(lost)) {
+            heirs.put(lost.id(), heir);
+        } else {
+            leave(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
         }
     }
 

@@ -24,7 +24,7 @@ class HealthTest {
             """
             AddressShared ClientsPaused ClusterDown KeysHidden MasterSilent MemoryFull NoMajority NoMaster NoRedirects SentinelsDisagree
             SlotsClaimedTwice SlotsOfFailedOwner SlotsOfLostOwner SlotsWithoutOwner SplitMasters TooFewReplicas
-            HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica WritesDenied
+            ReplicaEmptied HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica WritesDenied
             """,
             HealthState.UNKNOWN,
             """
@@ -44,6 +44,7 @@ class HealthTest {
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
+            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaLoginRefused
             """,
             HealthState.MAINTENANCE,
             """

@@ -119,6 +119,19 @@ public final class SentinelSurvey {
                 : reports;
     }
 
+    /** Finds the Sentinels of those servers that have more of them than are known. Sentinels with the same id never list each other. */
+    public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
+        Map<NodeAddress, NodeReply> clients = NodeQueries.each(
+                servers,
+                server -> gateway.watcher()
+                        .send(server, SentinelTrials.SUBSCRIBERS)
+                        .exceptionally(refused -> new NodeReply.Nothing()));
+        int count = known.all().size();
+        clients.values()
+                .removeIf(reply -> SentinelFinder.subscriptions(reply.text().orElse("")) <= count);
+        return new SentinelFinder(gateway).at(clients.keySet());
+    }
+
     private static List<InstanceReport> others(SentinelReport one) {
         return one.masters().stream()
                 .flatMap(master -> master.sentinels().stream())
