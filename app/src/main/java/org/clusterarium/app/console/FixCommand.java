@@ -6,17 +6,16 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
@@ -108,24 +107,18 @@ final class FixCommand extends OperationCommand.Throttled {
             notes.add(words.reason(left)
                     + FixHints.of(left.what()).map(hint -> " (" + hint + ")").orElse(""));
         }
-        Plan steps = plan.plan();
+        List<NodeObservation> strangers = cluster.connection().strangers();
         // the keys of a stranger can be compared only with masters that serve
-        boolean mustWait =
-                !steps.isEmpty() && cluster.connection().views().stream().anyMatch(NodeView::isLoneOwner);
-        for (NodeObservation stranger : cluster.connection().strangers()) {
-            if (mustWait) {
-                notes.add(stranger.address().hostAndPort() + ": run cluster fix again to make it a replica");
-                continue;
-            }
-            // while others wait for agreement, they would let it join with what it has
-            steps = steps.after(AddNodePlanner.asReplicaAgain(
-                    cluster.picture(),
-                    cluster.candidates().askReturning(stranger.address(), NodeAddress::host),
-                    Optional.empty(),
-                    false));
-            mustWait = true;
+        if (!plan.plan().isEmpty() && cluster.connection().views().stream().anyMatch(NodeView::isLoneOwner)) {
+            notes.add("A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");
+            strangers.forEach(stranger -> notes.add(stranger.address().hostAndPort()
+                    + ": it has keys of another master. Run cluster fix again to make it a replica"));
+            return cluster.with(plan.plan(), notes);
         }
-        return cluster.with(steps, notes);
+        List<EmptyNode> returning = strangers.stream()
+                .map(stranger -> cluster.candidates().askReturning(stranger.address(), NodeAddress::host))
+                .toList();
+        return cluster.with(AddNodePlanner.asReplicasAgain(cluster.picture(), returning, plan.plan()), notes);
     }
 
     /** Returns 1 if damage remains. */

@@ -16,6 +16,8 @@ final class FixHints {
     private static final String GIVE_UP = ELSEWHERE
             + "Only if its data is gone for good, cluster fix --with-unreachable-masters gives the slots to others,"
             + " without their keys";
+    private static final String EMPTY =
+            "If you have the data files of the master, start it with them. Otherwise cluster fix --takeover promotes the empty replica";
     private static final String FORGET = "cluster fix --forget-failed removes failed nodes that own no slots";
 
     private static final String KEYS =
@@ -43,8 +45,9 @@ final class FixHints {
 
     static Optional<String> of(PlanObstacle left) {
         return switch (left) {
-            case OWNER_REPLACEABLE, HEIR_EMPTIED -> Optional.of(TAKE_OVER);
+            case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
             case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);
+            case HEIR_EMPTIED -> Optional.of(EMPTY);
             case MEMBER_FAILED -> Optional.of(FORGET);
             default -> Optional.empty();
         };

@@ -147,11 +147,11 @@ class JoiningTest {
     @Test
     void mastersThatLostTheirNodesConfJoinAgainWithTheirKeys() {
         List<String> keys = List.of("a", "b", "c");
-        List<NodeAddress> nodes = List.of(alone("a"), alone("b"), alone("c"), alone("a"));
+        List<NodeAddress> nodes = List.of(alone("a"), alone("b"), alone("c"), alone("a"), alone("b"));
         List<String> words = new ArrayList<>(List.of("fix", "--yes"));
         nodes.forEach(node -> words.add(node.hostAndPort()));
         assertThat(run(words.toArray(String[]::new))).as(commands.said()).isEqualTo(1);
-        assertThat(commands.said()).contains("run cluster fix again").doesNotContain("Empty ");
+        assertThat(commands.said()).contains("Run cluster fix again").doesNotContain("Empty ");
         assertThat(run(words.toArray(String[]::new))).as(commands.said()).isZero();
         for (String key : keys) {
             assertThat(nodes.stream().map(node -> send(node, "GET", key))).containsOnlyOnce(NodeReply.Text.of(key));

@@ -62,12 +62,6 @@ public final class ConfigurationCheck {
     /** How much of a server's answers may wait for a client or a replica before it hangs up. */
     public static final String OUTPUT_LIMIT = "client-output-buffer-limit";
 
-    static final String BACKLOG = "repl-backlog-size";
-    static final String BULK_LIMIT = "proto-max-bulk-len";
-
-    /** Asked besides {@link #asked}. Their defaults differ among versions, so a restart may change them. */
-    public static final List<String> LIMITS = List.of(BACKLOG, BULK_LIMIT);
-
     private static final String ANNOUNCED_HOST = "replica-announce-ip";
     private static final String ANNOUNCED_PORT = "replica-announce-port";
 

@@ -71,7 +71,9 @@ public final class HealthCheck {
         }
         findings.addAll(ReplicationCheck.check(observation, merged));
         findings.addAll(ReplicationCheck.successors(observation, merged));
+        findings.addAll(ReplicaSettingCheck.check(observation, merged));
         if (merged.has(Capability.BUS)) {
+            findings.addAll(ReplicationCheck.orphans(observation, merged));
             findings.addAll(ReplicationCheck.outsiders(observation.facts(), merged));
         }
         findings.addAll(ConfigurationCheck.check(observation.configuration(), merged.has(Capability.BUS)));

@@ -14,6 +14,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * The members of a cluster. Plans, steps, checks and the window share this one definition: a node is a member when every other member that
@@ -188,9 +189,17 @@ public final class Membership {
      * @param other how the second does
      */
     public static boolean areRivals(ClusterTopology one, ClusterTopology other) {
-        return !one.assignedSlots().and(other.assignedSlots()).isEmpty()
+        return !locatedSlots(one).and(locatedSlots(other)).isEmpty()
                 && ownsForStrangers(one, other)
                 && ownsForStrangers(other, one);
+    }
+
+    /** An owner without an address meets no other node. */
+    private static SlotSet locatedSlots(ClusterTopology view) {
+        return view.nodes().stream()
+                .filter(node -> !node.has(NodeFlag.NOADDR))
+                .map(ClusterNode::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     private static boolean ownsForStrangers(ClusterTopology one, ClusterTopology other) {

@@ -157,38 +157,52 @@ public final class MembershipCheck {
                 findings.add(new Finding.InHandshake(address, seenBy.getOrDefault(where, List.of()))));
     }
 
-    private void checkLinks() {
+    /** Nodes that answer and have all their own links, while most others cannot connect to the address that they announce. */
+    public static List<ServerFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
+        Map<NodeId, List<ClusterNode>> unlinked = new TreeMap<>();
+        Set<NodeId> linking = new TreeSet<>();
         for (NodeView view : views) {
-            List<NodeId> down = view.topology().nodes().stream()
-                    .filter(node -> isUnlinked(node) && !node.id().equals(view.observer()))
+            List<ClusterNode> down = unlinked(view);
+            down.stream()
+                    .filter(node -> !isSoughtElsewhere(node, view, merged))
+                    .forEach(node -> unlinked.computeIfAbsent(node.id(), first -> new ArrayList<>())
+                            .add(node));
+            if (down.isEmpty()
+                    && view.topology().nodes().stream()
+                                    .filter(ClusterNode::isReached)
+                                    .count()
+                            > 1) {
+                linking.add(view.observer());
+            }
+        }
+        return unlinked.entrySet().stream()
+                .filter(node ->
+                        linking.contains(node.getKey()) && 2 * node.getValue().size() > views.size() - 1)
+                .map(node -> new ServerFinding.BusPortClosed(
+                        node.getKey(), node.getValue().get(0).address().busPort()))
+                .toList();
+    }
+
+    private static List<ClusterNode> unlinked(NodeView view) {
+        return view.topology().nodes().stream()
+                .filter(node ->
+                        !node.linkConnected() && node.isUsable() && !node.id().equals(view.observer()))
+                .toList();
+    }
+
+    private void checkLinks() {
+        List<ServerFinding.BusPortClosed> closed = closedBusPorts(views, merged);
+        findings.addAll(closed);
+        for (NodeView view : views) {
+            List<NodeId> down = unlinked(view).stream()
                     .map(ClusterNode::id)
+                    .filter(node ->
+                            closed.stream().noneMatch(port -> port.node().equals(node)))
                     .toList();
             if (!down.isEmpty()) {
                 findings.add(new Finding.LinkDown(view.observer(), down));
             }
         }
-        findings.addAll(0, closedBusPorts(views, merged));
-    }
-
-    /** Nodes that answer and have all their own links, while most others cannot connect to the address that they announce. */
-    public static List<ServerFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
-        List<ServerFinding.BusPortClosed> closed = new ArrayList<>();
-        for (NodeView own : views) {
-            List<ClusterNode> unlinked = views.stream()
-                    .flatMap(view -> view.topology().node(own.observer()).stream()
-                            .filter(node -> isUnlinked(node) && !isSoughtElsewhere(node, view, merged)))
-                    .toList();
-            if (2 * unlinked.size() >= views.size()
-                    && own.topology().nodes().stream().noneMatch(MembershipCheck::isUnlinked)) {
-                closed.add(new ServerFinding.BusPortClosed(
-                        own.observer(), unlinked.get(0).address().busPort()));
-            }
-        }
-        return closed;
-    }
-
-    private static boolean isUnlinked(ClusterNode node) {
-        return !node.linkConnected() && node.isUsable();
     }
 
     /** A node that was never met is without a port, too. */

@@ -53,6 +53,9 @@ public final class ReplicaLogin {
         } else if (user.isEmpty()) {
             // before 6.0 there are no users, and no masteruser
             label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));
+        } else {
+            // the rules are denied, and may have more passwords than requirepass
+            label(replies.get(2)).filter(password -> !password.isEmpty()).ifPresent(any -> settings.put(ACCEPTED, ANY));
         }
         return settings;
     }
@@ -87,6 +90,8 @@ public final class ReplicaLogin {
         String accepted = master.get(ACCEPTED);
         if (login == null || accepted == null) {
             return false;
+        } else if (accepted.equals(ANY)) {
+            return login.equals(WITHOUT_PASSWORD);
         }
         String anyPassword = login.substring(0, login.lastIndexOf('#') + 1) + ANY;
         return Stream.of(accepted.split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -131,6 +132,43 @@ public final class ReplicationCheck {
         return findings;
     }
 
+    /** Replicas of lost masters in a cluster that will not take over, or not with the data. */
+    static List<Finding> orphans(ClusterObservation observation, ClusterTopology merged) {
+        List<Finding> findings = new ArrayList<>();
+        for (ClusterNode master : merged.owners()) {
+            for (ClusterNode replica : merged.replicasOf(master.id())) {
+                if (isEmptied(replica.id(), master, observation)) {
+                    findings.add(new ServerFinding.ReplicaEmptied(replica.id(), master.id()));
+                } else if (master.has(NodeFlag.FAIL)) {
+                    long newest =
+                            epochs(master.id(), observation, any -> true).max().orElse(0);
+                    epochs(master.id(), observation, replica.id()::equals)
+                            .filter(epoch -> epoch < newest)
+                            .forEach(epoch -> findings.add(
+                                    new ServerFinding.ReplicaEpochOld(replica.id(), master.id(), epoch, newest)));
+                }
+            }
+        }
+        return findings;
+    }
+
+    /** A replica goes on copying whatever answers at the old address of its master. */
+    public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
+        NodeFacts facts = observation.facts().get(replica);
+        return master.has(NodeFlag.NOADDR)
+                && facts != null
+                && !facts.obstacles().contains(WriteObstacle.UNTOLD)
+                && facts.masterLinkUp()
+                && facts.keys() == 0;
+    }
+
+    private static LongStream epochs(NodeId master, ClusterObservation observation, Predicate<NodeId> observers) {
+        return observation.views().stream()
+                .filter(view -> observers.test(view.observer()))
+                .flatMap(view -> view.topology().node(master).stream())
+                .mapToLong(ClusterNode::configEpoch);
+    }
+
     /** Then its death is what is to be told; no replica has a link to it. */
     private static boolean isLost(NodeId master, ClusterTopology merged) {
         return merged.node(master)
@@ -153,31 +191,12 @@ public final class ReplicationCheck {
         for (ClusterNode master : merged.masters()) {
             Map<String, String> masters = observation.settingsOf(master.id());
             List<ClusterNode> replicas = merged.replicasOf(master.id());
-            findings.addAll(logins(
-                    Stream.concat(Stream.of(master), replicas.stream())
-                            .map(ClusterNode::id)
-                            .toList(),
-                    observation));
-            long backlog = bytes(masters, ConfigurationCheck.BACKLOG);
-            ReplicaBuffer.of(masters)
-                    .filter(buffer -> buffer.bytes() < backlog
-                            && observation.factsOf(master.id()).isBefore7())
-                    .ifPresent(buffer ->
-                            findings.add(new ServerFinding.BufferBelowBacklog(master.id(), buffer.bytes(), backlog)));
             for (ClusterNode replica : replicas) {
                 Map<String, String> own = observation.settingsOf(replica.id());
                 int wanted = WriteCheck.wantedReplicas(own);
                 // if the master asks for as many, the finding is about the master
                 if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
                     findings.add(new ServerFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
-                }
-                long limit = bytes(own, ConfigurationCheck.BULK_LIMIT);
-                boolean isLower = limit > 0 && limit < bytes(masters, ConfigurationCheck.BULK_LIMIT);
-                if (isLower && observation.factsOf(replica.id()).isBefore7()) {
-                    findings.add(new ServerFinding.ReplicaDropsWrites(replica.id(), master.id(), limit));
-                }
-                if (isEmptied(replica.id(), master, observation)) {
-                    findings.add(new ServerFinding.ReplicaEmptied(replica.id(), master.id()));
                 }
                 List<String> missing = missingUsers(masters, own);
                 if (!missing.isEmpty()) {
@@ -187,33 +206,6 @@ public final class ReplicationCheck {
             }
         }
         return findings;
-    }
-
-    /** After failovers, each server of a shard may have to follow each other one. */
-    private static List<Finding> logins(List<NodeId> shard, ClusterObservation seen) {
-        List<Finding> findings = new ArrayList<>();
-        for (NodeId node : shard) {
-            List<NodeId> refusing = shard.stream()
-                    .filter(other -> !other.equals(node))
-                    .filter(other -> ReplicaLogin.isRefused(seen.settingsOf(node), seen.settingsOf(other)))
-                    .toList();
-            if (!refusing.isEmpty()) {
-                findings.add(new ServerFinding.ReplicaLoginRefused(node, refusing));
-            }
-        }
-        return findings;
-    }
-
-    /** A replica goes on copying whatever answers at the old address of its master. */
-    public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
-        NodeFacts facts = observation.factsOf(replica);
-        boolean isKnown =
-                observation.facts().containsKey(replica) && !facts.obstacles().contains(WriteObstacle.UNTOLD);
-        return master.has(NodeFlag.NOADDR) && isKnown && facts.masterLinkUp() && facts.keys() == 0;
-    }
-
-    private static long bytes(Map<String, String> settings, String option) {
-        return ConfigValue.bytes(settings.getOrDefault(option, "")).orElse(0);
     }
 
     private static List<String> missingUsers(Map<String, String> master, Map<String, String> replica) {

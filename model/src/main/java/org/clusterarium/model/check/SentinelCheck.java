@@ -80,13 +80,22 @@ public final class SentinelCheck {
         }
     }
 
-    /** Sentinels may know a server by another address. Then the server shows their connections. */
+    /** Sentinels may know a server by another address. Then the server announces that address, or shows their connections. */
     private void checkUnwatched(ClusterObservation seen) {
+        Map<NodeId, NodeAddress> known = reports.addresses();
         for (ClusterNode master : MergedView.of(seen.views()).masters()) {
-            OrderTrial trial = reports.trials().get(master.id());
-            boolean isUnknown = !answering.isEmpty() && !reports.addresses().containsKey(master.id());
-            if (isUnknown && trial != null && trial.user().isEmpty()) {
-                findings.add(new SentinelFinding.MasterUnwatched(master.id()));
+            NodeId server = master.id();
+            boolean isWatched = known.containsKey(server)
+                    || !reports.trials()
+                            .getOrDefault(server, OrderTrial.FINE)
+                            .user()
+                            .isEmpty()
+                    || known.values().stream()
+                            .anyMatch(one -> ConfigurationCheck.announces(seen.settingsOf(server), one));
+            if (!isWatched
+                    && reports.trials().containsKey(server)
+                    && !reports.masterNames().isEmpty()) {
+                findings.add(new SentinelFinding.MasterUnwatched(server));
             }
         }
     }

@@ -149,15 +149,21 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("ReplicaDropsWrites")
     record ReplicaDropsWrites(NodeId replica, NodeId master, long limitBytes) implements ServerFinding {}
 
-    /** Before Redis 7.0, a partial sync that is larger than the {@code client-output-buffer-limit} ends the link, and the replica asks for it again. */
+    /** Before Redis 7.0, a partial sync that is larger than this limit ends the link, and the replica asks for it again. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("BufferBelowBacklog")
-    record BufferBelowBacklog(NodeId master, long limitBytes, long backlogBytes) implements ServerFinding {}
+    record BufferBelowBacklog(NodeId node, String option, long limitBytes, long backlogBytes)
+            implements ServerFinding {}
 
     /** Another server has taken the address of the master. The replica has copied that server, and has no keys now. */
     @Judgement(area = Area.REPLICATION, state = HealthState.OUTAGE, remedy = Finding.Remedy.DECIDE)
     @WireName("ReplicaEmptied")
     record ReplicaEmptied(NodeId replica, NodeId master) implements ServerFinding {}
+
+    /** The replica knows an older config epoch of its failed master than other masters do. They refuse their votes ({@code clusterSendFailoverAuthIfNeeded}). */
+    @Judgement(area = Area.EPOCHS, state = HealthState.AT_RISK, remedy = Finding.Remedy.DECIDE)
+    @WireName("ReplicaEpochOld")
+    record ReplicaEpochOld(NodeId replica, NodeId master, long epoch, long newestEpoch) implements ServerFinding {}
 
     /** The node reaches the others, but most of them cannot connect to the bus port that it announces. They never suspect it, because they hear from it. */
     @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)

@@ -43,21 +43,33 @@ public final class MemberViews {
             return ReplicationViews.of(answers);
         }
         Optional<NodeId> first = MajorityView.among(answers).flatMap(NodeObservation::id);
-        views.sort(Comparator.comparing(view -> !first.equals(Optional.of(view.observer()))));
+        // a lone owner always sees a majority
+        views.sort(
+                Comparator.comparing((NodeView view) -> view.topology().nodes().size() == 1)
+                        .thenComparing(view -> !first.equals(Optional.of(view.observer()))));
         return withLoneOwners(connected(views), views);
     }
 
-    /** A lone owner belongs to the cluster if most of its slots have no owner there. Otherwise it is an old replica, or another cluster. */
+    /** A lone owner belongs to the cluster if most of its slots have no other copy there. Otherwise it is an old replica, or another cluster. */
     private static List<NodeView> withLoneOwners(List<NodeView> connected, List<NodeView> all) {
         List<NodeView> ours = new ArrayList<>(connected);
         for (NodeView view : all) {
-            SlotSet own = view.topology().assignedSlots();
-            if (view.isLoneOwner()
-                    && 2 * own.and(MergedView.of(ours).assignedSlots()).size() < own.size()) {
-                ours.add(view);
+            if (view.isLoneOwner() && !ours.contains(view)) {
+                SlotSet own = view.topology().assignedSlots();
+                if (2 * own.and(copied(MergedView.of(ours))).size() < own.size()) {
+                    ours.add(view);
+                }
             }
         }
-        return ours;
+        return List.copyOf(ours);
+    }
+
+    private static SlotSet copied(ClusterTopology cluster) {
+        return cluster.owners().stream()
+                .filter(owner -> !owner.has(NodeFlag.NOADDR)
+                        || cluster.replicasOf(owner.id()).stream().anyMatch(ClusterNode::isUsable))
+                .map(ClusterNode::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     /** The same with what the nodes say of themselves, for a check. */

@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
@@ -65,6 +66,20 @@ public final class AddNodePlanner {
         List<PlanStep> steps = new ArrayList<>(List.of(new PlanStep.DropCopies(returning.id(), all, owners)));
         steps.addAll(join.steps());
         return new Plan(join.kind(), join.madeFor(), join.nodes(), steps);
+    }
+
+    /** The same for several servers, before a repair. All are emptied first: while others wait for agreement, they would let a server join with its keys. */
+    public static Plan asReplicasAgain(ClusterPicture picture, List<EmptyNode> returning, Plan repair) {
+        Plan all = repair;
+        ClusterPicture grown = picture;
+        for (EmptyNode node : returning) {
+            Plan join = asReplicaAgain(grown, node, Optional.empty(), false);
+            grown = grown.with(Projection.after(grown.topology(), join));
+            all = all.after(join);
+        }
+        List<PlanStep> steps = new ArrayList<>(all.steps());
+        steps.sort(Comparator.comparing(step -> !(step instanceof PlanStep.DropCopies)));
+        return new Plan(all.kind(), all.madeFor(), all.nodes(), steps);
     }
 
     private static NodeId contact(ClusterPicture picture) {

@@ -96,11 +96,13 @@ public final class FixPlanner {
         dealOut();
         PlanBuilder plan = builder();
         addTakeovers(plan);
+        addEpochs(plan);
         List<Reason> left = new ArrayList<>();
         slotsByReason.forEach((why, slots) -> left.add(
                 Reason.of(why.what(), SlotSet.ofBits(slots), why.facts().get(0))));
         addRepairs(plan, SlotRepair::settling);
-        MemberRepair members = new MemberRepair(request, Projection.after(damage.merged, plan.build()));
+        MemberRepair members =
+                new MemberRepair(request, Projection.after(damage.merged, plan.build()), damage.returned);
         members.introductions().forEach(plan::add);
         addRepairs(plan, SlotRepair::afterSettling);
         addStrays(plan);
@@ -140,6 +142,17 @@ public final class FixPlanner {
             plan.add(new PlanStep.Failover(replica, master, mode));
             plan.awaitAgreement(damage.merged.memberCount());
         });
+    }
+
+    /** The others believe a successor only with a later epoch than that of its old id. BUMPEPOCH cannot give it one, because it knows no other node. */
+    private void addEpochs(PlanBuilder plan) {
+        long epoch = DeploymentIdentity.of(damage.merged).epoch() + heirs.size();
+        for (NodeId node : damage.merged.owners().stream()
+                .flatMap(owner -> damage.successor(owner).stream())
+                .distinct()
+                .toList()) {
+            plan.add(new PlanStep.SetConfigEpoch(node, ++epoch));
+        }
     }
 
     /** A master that was told to forget the replica does not vote for it. */
@@ -212,6 +225,11 @@ public final class FixPlanner {
             Optional<NodeId> heir = heir(silent.get());
             if (heir.isPresent()) {
                 replace(slot, silent.get(), heir.get());
+                return;
+            }
+            Optional<NodeId> successor = damage.successor(silent.get());
+            if (successor.isPresent()) {
+                repair(slot, SlotRepair.ofLost(damage, slot, successor.get()));
                 return;
             }
             if (!request.permits(FixOption.GIVE_UP_SLOTS)) {

@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.ClusterNode;
@@ -26,15 +24,19 @@ final class MemberRepair {
     private final ClusterTopology merged;
     private final List<PlanStep> introductions = new ArrayList<>();
     private final List<PlanStep> steps = new ArrayList<>();
-    private final List<NodeId> returned = new ArrayList<>();
     private final List<Reason> left = new ArrayList<>();
 
-    /** @param merged with the slots as they will be then */
-    MemberRepair(FixRequest request, ClusterTopology merged) {
+    /**
+     * @param merged with the slots as they will be then
+     * @param returned as {@link SlotDamage#returned}
+     */
+    MemberRepair(FixRequest request, ClusterTopology merged, List<NodeId> returned) {
         this.request = request;
         request.observation().views().forEach(view -> this.views.put(view.observer(), view.topology()));
         this.merged = merged;
-        plan();
+        // they know nothing of the members yet
+        views.keySet().removeAll(returned);
+        plan(returned);
     }
 
     List<Reason> left() {
@@ -51,20 +53,12 @@ final class MemberRepair {
         return steps;
     }
 
-    private void plan() {
-        List<NodeView> all = request.observation().views();
-        for (NodeView view : all) {
-            if (view.isLoneOwner() && fame(view.observer()).listedBy().isEmpty()) {
-                // it has lost its nodes.conf, so its view says nothing of the members
-                views.remove(view.observer());
-                returned.add(view.observer());
-            }
-        }
-        NodeId contact = all.get(0).observer();
+    private void plan(List<NodeId> returned) {
+        NodeId contact = request.observation().views().get(0).observer();
         returned.stream().filter(node -> !node.equals(contact)).forEach(node -> introduce(node, contact));
-        for (ServerFinding.BusPortClosed closed : MembershipCheck.closedBusPorts(all, merged)) {
-            left.add(Reason.of(PlanObstacle.BUS_PORT_CLOSED, closed.node(), Integer.toString(closed.busPort())));
-        }
+        MembershipCheck.closedBusPorts(request.observation().views(), merged)
+                .forEach(closed -> left.add(
+                        Reason.of(PlanObstacle.BUS_PORT_CLOSED, closed.node(), Integer.toString(closed.busPort()))));
         reunite();
         for (ClusterNode node : merged.nodes()) {
             if (node.isMember() && !returned.contains(node.id())) {

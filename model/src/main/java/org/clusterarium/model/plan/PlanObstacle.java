@@ -97,7 +97,7 @@ public enum PlanObstacle {
     OWNER_REPLACEABLE("{0}: their owner {1} does not answer. One of its replicas can take over"),
     OWNER_SILENT("{0}: their owner {1} does not answer. It may come back with the keys"),
     HEIR_EMPTIED(
-            "{0}: their owner {1} is gone, and its replica has copied an empty server. Start the master with its data files, or allow a takeover without the keys"),
+            "{0}: their owner {1} is gone, and its replica is empty. It has copied the server that now runs at that address"),
     COPY_NOT_TOLD(
             "{0}: it copies all data of its master again and again, because the output buffer there is too small; this user may need +config|get to read client-output-buffer-limit"),
     SILENT_HERE_ONLY(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -14,6 +15,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -22,6 +24,9 @@ final class SlotDamage {
     final ClusterTopology merged;
     /** Masters that answered, by id. */
     final Map<NodeId, ClusterNode> masters = new TreeMap<>();
+
+    /** Masters that lost their {@code nodes.conf}: they own slots, know no other node, and no other node knows them. */
+    final List<NodeId> returned;
 
     final SlotHoldings holdings;
     private final List<NodeView> views;
@@ -40,6 +45,14 @@ final class SlotDamage {
         for (NodeView view : views) {
             view.topology().node(view.observer()).filter(ClusterNode::isMaster).ifPresent(this::add);
         }
+        returned = views.stream()
+                .filter(NodeView::isLoneOwner)
+                .map(NodeView::observer)
+                .filter(node -> views.stream()
+                                .filter(view -> Membership.isListed(view.topology(), node))
+                                .count()
+                        == 1)
+                .toList();
     }
 
     private void add(ClusterNode self) {
@@ -121,6 +134,14 @@ final class SlotDamage {
     Optional<ClusterNode> silentOwner(int slot) {
         return merged.nodes().stream()
                 .filter(node -> node.slots().contains(slot) && !masters.containsKey(node.id()))
+                .findFirst();
+    }
+
+    /** The master that has come back with keys of this owner, whose id no server has any more. */
+    Optional<NodeId> successor(ClusterNode owner) {
+        return returned.stream()
+                .filter(node -> owner.has(NodeFlag.NOADDR)
+                        && !merged.slotsOf(node).and(owner.slots()).isEmpty())
                 .findFirst();
     }
 

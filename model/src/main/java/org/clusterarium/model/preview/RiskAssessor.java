@@ -325,7 +325,8 @@ final class RiskAssessor {
     /** Slots of a dead node that go to others without their keys. */
     private void assess(PlanStep.ClaimSlots claim) {
         for (ClusterNode node : picture.topology().nodes()) {
-            SlotSet taken = node.slots().and(claim.slots());
+            SlotSet taken =
+                    node.slots().and(claim.slots()).minus(picture.topology().slotsOf(claim.node()));
             if (!node.id().equals(claim.node()) && !node.isUsable() && !taken.isEmpty()) {
                 risks.add(new Risk.KeysLeftBehind(claim.node(), taken));
             }

@@ -44,7 +44,7 @@ class HealthTest {
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
-            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaLoginRefused
+            AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused
             """,
             HealthState.MAINTENANCE,
             """

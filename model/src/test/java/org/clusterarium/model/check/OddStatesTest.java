@@ -319,16 +319,26 @@ class OddStatesTest {
     }
 
     @Test
+    void aReplicaWithAnOldEpochOfItsMasterGetsNoVotes() {
+        ClusterTopology dead = Clusters.failed(HEALTHY, id(0));
+        long epoch = dead.node(id(0)).orElseThrow().configEpoch();
+        List<NodeView> views = new ArrayList<>(views(dead, Set.of(id(0))));
+        assertThat(check(views)).doesNotHaveAnyElementsOfTypes(ServerFinding.ReplicaEpochOld.class);
+        views.set(0, new NodeView(id(1), Clusters.change(dead, id(0), node -> with(node, 99, false))));
+        assertThat(check(views)).contains(new ServerFinding.ReplicaEpochOld(id(3), id(0), epoch, 99));
+    }
+
+    @Test
     void aBusPortThatNoNodeReachesIsNamedByCheckAndFix() {
         ClusterTopology seen = Clusters.change(
                 HEALTHY,
                 id(4),
-                node -> unlinked(node)
+                node -> with(node, node.configEpoch(), false)
                         .at(new NodeAddress(
                                 node.address().host(), node.address().port(), 1234)));
         List<NodeView> views = new ArrayList<>(views(seen, Set.of(id(4))));
         views.add(new NodeView(id(4), HEALTHY));
-        assertThat(check(views)).startsWith(new ServerFinding.BusPortClosed(id(4), 1234));
+        assertThat(check(views)).containsExactly(new ServerFinding.BusPortClosed(id(4), 1234));
         assertThat(fix(ClusterObservation.of(views)).left())
                 .containsExactly(Reason.of(PlanObstacle.BUS_PORT_CLOSED, id(4), "1234"));
 
@@ -337,7 +347,7 @@ class OddStatesTest {
         assertThat(check(views)).as("one link").containsExactly(new Finding.LinkDown(id(0), List.of(id(4))));
     }
 
-    private static ClusterNode unlinked(ClusterNode node) {
+    private static ClusterNode with(ClusterNode node, long epoch, boolean isLinked) {
         return new ClusterNode(
                 node.id(),
                 node.address(),
@@ -346,8 +356,8 @@ class OddStatesTest {
                 node.masterId(),
                 0,
                 0,
-                node.configEpoch(),
-                false,
+                epoch,
+                isLinked,
                 node.slots(),
                 List.of());
     }

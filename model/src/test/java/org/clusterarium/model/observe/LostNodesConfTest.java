@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A server that starts without its nodes.conf has a new id, is alone, and claims the slots of its keys. */
 class LostNodesConfTest {
     private static final String SURVIVOR = line(1, "myself,master - 0 0 1 connected 0-7999");
-    private static final String OWNER = line(3, "master - 0 0 7 connected 8000-16383");
+    private static final String GHOST = id(8).value() + " :0@0 master,noaddr - 0 0 7 disconnected 8000-16383";
 
     @Test
     void mastersJoinEachOtherWithTheirKeys() {
@@ -47,9 +47,19 @@ class LostNodesConfTest {
     }
 
     @Test
-    void aServerWhoseSlotsHaveAnOwnerStaysAStranger() {
+    void aMasterWithoutReplicaTakesThePlaceOfItsOldId() {
+        List<NodeObservation> answers = List.of(alone(2, "9000"), answer(1, SURVIVOR, GHOST));
+        assertThat(fix(answers).plan().steps()).startsWith(new PlanStep.SetConfigEpoch(id(2), 8));
+        ClusterTopology after = repaired(answers);
+        assertThat(after.slotsOf(id(2)).size()).isEqualTo(8384);
+        assertThat(after.node(id(8))).isEmpty();
+    }
+
+    @Test
+    void aLivingReplicaComesFirst() {
         NodeObservation returned = alone(2, "9000");
-        assertThat(MemberViews.ofOthers(List.of(returned, answer(1, SURVIVOR, OWNER))))
+        String replica = line(3, "slave " + id(8).value() + " 0 0 7 connected");
+        assertThat(MemberViews.ofOthers(List.of(returned, answer(1, SURVIVOR, GHOST, replica))))
                 .containsExactly(returned);
     }
 

@@ -92,8 +92,9 @@ public final class Evidence {
             case ServerFinding.WritesDenied f -> f.masters();
             case ServerFinding.ReplicaLoginRefused f -> List.of(f.node());
             case ServerFinding.ReplicaDropsWrites f -> List.of(f.replica(), f.master());
-            case ServerFinding.BufferBelowBacklog f -> List.of(f.master());
+            case ServerFinding.BufferBelowBacklog f -> List.of(f.node());
             case ServerFinding.ReplicaEmptied f -> List.of(f.replica());
+            case ServerFinding.ReplicaEpochOld f -> List.of(f.replica(), f.master());
             case ServerFinding.BusPortClosed f -> List.of(f.node());
             case ServerFinding.AofRewriteFailed f -> List.of(f.node());
             case ServerFinding.HostnamesMissing f -> f.nodes();

@@ -283,8 +283,10 @@ public final class FindingWords {
             case ServerFinding.ReplicaDropsWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
             case ServerFinding.BufferBelowBacklog f ->
-                of(node(f.master()), quantities.bytes(f.limitBytes()), quantities.bytes(f.backlogBytes()));
+                of(node(f.node()), f.option(), quantities.bytes(f.limitBytes()), quantities.bytes(f.backlogBytes()));
             case ServerFinding.ReplicaEmptied f -> of(node(f.replica()), node(f.master()));
+            case ServerFinding.ReplicaEpochOld f ->
+                of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
             case ServerFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
             case ServerFinding.AofRewriteFailed f -> of(node(f.node()));
             case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));

@@ -3,20 +3,17 @@ package org.clusterarium.app.operation.preflight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.backup.TargetCluster;
 import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.plan.FailoverMode;
@@ -28,7 +25,6 @@ import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -69,12 +65,8 @@ public final class Preflight {
         }
         StepContext context = StepContext.ask(servers, plan, now, options);
         Rights.require(context, plan.steps());
-        for (PlanStep step : plan.kind() == PlanKind.UNDO ? List.<PlanStep>of() : plan.steps()) {
-            if (step instanceof PlanStep.Failover one && one.mode() == FailoverMode.ORDERLY) {
-                requireLogin(servers, now, one.master(), one.replica());
-            } else if (step instanceof SentinelStep.FailOver one && one.mode() == FailoverMode.ORDERLY) {
-                requireLogin(servers, now, one.master(), one.replica());
-            }
+        if (plan.kind() != PlanKind.UNDO) {
+            new LoginGuard(servers.gateway(), now).require(plan.steps());
         }
         if (plan.kind() == PlanKind.RESTORE) {
             new TargetCluster(
@@ -94,19 +86,6 @@ public final class Preflight {
             MoveRisks.requireNoStall(context);
         }
         return context;
-    }
-
-    /** After a failover the old master calls itself a replica, even if the new master refuses its login. */
-    private static void requireLogin(OperationContext servers, ClusterTopology now, NodeId old, NodeId heir) {
-        List<Map<String, String>> logins = Stream.of(old, heir)
-                .flatMap(id -> now.node(id).filter(ClusterNode::isUsable).stream())
-                .map(node -> ServerQuery.send(servers.gateway(), node.address(), ReplicaLogin.QUESTIONS))
-                .map(replies ->
-                        ReplicaLogin.settings(replies.toCompletableFuture().join()))
-                .toList();
-        if (logins.size() == 2 && ReplicaLogin.isRefused(logins.get(0), logins.get(1))) {
-            throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, heir);
-        }
     }
 
     private static void requireFresh(Plan plan, ClusterTopology now) {

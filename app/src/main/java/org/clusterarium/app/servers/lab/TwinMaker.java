@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -50,7 +50,7 @@ public final class TwinMaker {
                 .orElse(Map.of());
         // a simulated node has no use for the large buffers of a real one
         Map<String, String> copied = new HashMap<>(settings);
-        ConfigurationCheck.LIMITS.forEach(copied::remove);
+        ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
         return new Scenario.Copied(Twin.of(shown, copied));
     }
 

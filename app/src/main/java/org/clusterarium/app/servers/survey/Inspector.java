@@ -28,6 +28,7 @@ import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.ReplicaLogin;
+import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -268,7 +269,7 @@ public final class Inspector {
         // one by one: servers before 7.0 take only one parameter, and one that is unknown gives nothing
         List<NodeReply> replies = questions.ask(
                 node,
-                Stream.concat(ConfigurationCheck.asked().stream(), ConfigurationCheck.LIMITS.stream())
+                Stream.concat(ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                         .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
                         .toList());
         Map<String, String> configuration = new LinkedHashMap<>();

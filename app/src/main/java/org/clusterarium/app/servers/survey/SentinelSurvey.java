@@ -119,17 +119,24 @@ public final class SentinelSurvey {
                 : reports;
     }
 
-    /** Finds the Sentinels of those servers that have more of them than are known. Sentinels with the same id never list each other. */
+    /**
+     * Where the Sentinels of these servers are, if more are connected there than are known; otherwise nothing. Sentinels with the same id never list each other.
+     *
+     * @param servers where they are reached
+     */
     public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
-        Map<NodeAddress, NodeReply> clients = NodeQueries.each(
+        Map<NodeAddress, Integer> connected = NodeQueries.each(
                 servers,
                 server -> gateway.watcher()
                         .send(server, SentinelTrials.SUBSCRIBERS)
-                        .exceptionally(refused -> new NodeReply.Nothing()));
-        int count = known.all().size();
-        clients.values()
-                .removeIf(reply -> SentinelFinder.subscriptions(reply.text().orElse("")) <= count);
-        return new SentinelFinder(gateway).at(clients.keySet());
+                        .thenApply(clients ->
+                                SentinelFinder.subscriptions(clients.text().orElse("")))
+                        .exceptionally(refused -> 0));
+        return new SentinelFinder(gateway)
+                .at(servers.stream()
+                        .filter(server ->
+                                connected.getOrDefault(server, 0) > known.all().size())
+                        .toList());
     }
 
     private static List<InstanceReport> others(SentinelReport one) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** States that CONFIG SET accepts with OK. Node 3 is the replica of master 0. */
-class HarmfulSettingsTest {
+class ReplicaSettingCheckTest {
     private static final ClusterTopology CLUSTER = Clusters.fresh(3, 0, 1);
     /** SHA-256 of "secret". */
     private static final String HASH = "#2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
@@ -50,8 +50,9 @@ class HarmfulSettingsTest {
     }
 
     @Test
-    void withoutTheRulesNoLoginIsKnownToFail() {
+    void withoutTheRulesOnlyAMissingPasswordIsKnownToFail() {
         Map<String, String> master = login("", "", "secret", DENIED);
+        assertThat(ReplicaLogin.isRefused(login("", "", "", DENIED), master)).isTrue();
         assertThat(ReplicaLogin.isRefused(login("second", "", "", DENIED), master))
                 .isFalse();
         assertThat(ReplicaLogin.isRefused(Map.of(), master)).isFalse();
@@ -78,10 +79,11 @@ class HarmfulSettingsTest {
                 "9000",
                 "client-output-buffer-limit",
                 "slave 8000 3000 60");
-        Map<String, String> replica = Map.of("proto-max-bulk-len", "5000");
+        Map<String, String> replica = Map.of("proto-max-bulk-len", "5000", "client-query-buffer-limit", "2000");
         assertThat(check("6.2.14", master, replica))
                 .containsExactly(
-                        new ServerFinding.BufferBelowBacklog(id(0), 3000, 4000),
+                        new ServerFinding.BufferBelowBacklog(id(0), "client-output-buffer-limit", 3000, 4000),
+                        new ServerFinding.BufferBelowBacklog(id(3), "client-query-buffer-limit", 2000, 4000),
                         new ServerFinding.ReplicaDropsWrites(id(3), id(0), 5000));
         assertThat(check("7.0.15", master, replica)).isEmpty();
         assertThat(check("6.2.14", replica, master)).isEmpty();

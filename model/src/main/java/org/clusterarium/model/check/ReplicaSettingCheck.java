@@ -1,0 +1,84 @@
+package org.clusterarium.model.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** Settings that harm replication although its links are up. The previews of CONFIG SET name the same effects before a change. */
+public final class ReplicaSettingCheck {
+    private static final String BACKLOG = "repl-backlog-size";
+    private static final String BULK_LIMIT = "proto-max-bulk-len";
+    private static final String QUERY_LIMIT = "client-query-buffer-limit";
+
+    /** What to ask for with CONFIG GET, besides {@link ConfigurationCheck#asked}. */
+    public static final List<String> PARAMETERS = List.of(BACKLOG, BULK_LIMIT, QUERY_LIMIT);
+
+    private final ClusterObservation observation;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private ReplicaSettingCheck(ClusterObservation observation) {
+        this.observation = observation;
+    }
+
+    static List<Finding> check(ClusterObservation observation, ClusterTopology merged) {
+        ReplicaSettingCheck check = new ReplicaSettingCheck(observation);
+        for (ClusterNode master : merged.masters()) {
+            List<NodeId> replicas =
+                    merged.replicasOf(master.id()).stream().map(ClusterNode::id).toList();
+            if (!replicas.isEmpty()) {
+                check.checkLogins(
+                        Stream.concat(Stream.of(master.id()), replicas.stream()).toList());
+                check.checkMaster(master.id());
+                replicas.forEach(replica -> check.checkReplica(replica, master.id()));
+            }
+        }
+        return check.findings;
+    }
+
+    /** After failovers, each server of a shard may have to follow each other one. */
+    private void checkLogins(List<NodeId> shard) {
+        for (NodeId node : shard) {
+            List<NodeId> refusing = shard.stream()
+                    .filter(other -> !other.equals(node)
+                            && ReplicaLogin.isRefused(observation.settingsOf(node), observation.settingsOf(other)))
+                    .toList();
+            if (!refusing.isEmpty()) {
+                findings.add(new ServerFinding.ReplicaLoginRefused(node, refusing));
+            }
+        }
+    }
+
+    private void checkMaster(NodeId master) {
+        if (observation.factsOf(master).isBefore7()) {
+            ReplicaBuffer.of(observation.settingsOf(master))
+                    .ifPresent(buffer -> checkBuffer(master, ConfigurationCheck.OUTPUT_LIMIT, buffer.bytes(), master));
+        }
+    }
+
+    private void checkReplica(NodeId replica, NodeId master) {
+        if (observation.factsOf(replica).isBefore7()) {
+            checkBuffer(replica, QUERY_LIMIT, bytes(replica, QUERY_LIMIT), master);
+            long limit = bytes(replica, BULK_LIMIT);
+            if (limit > 0 && limit < bytes(master, BULK_LIMIT)) {
+                findings.add(new ServerFinding.ReplicaDropsWrites(replica, master, limit));
+            }
+        }
+    }
+
+    private void checkBuffer(NodeId node, String option, long limit, NodeId master) {
+        long backlog = bytes(master, BACKLOG);
+        if (limit > 0 && limit < backlog) {
+            findings.add(new ServerFinding.BufferBelowBacklog(node, option, limit, backlog));
+        }
+    }
+
+    /** 0 if the node has not told. */
+    private long bytes(NodeId node, String option) {
+        return ConfigValue.bytes(observation.settingsOf(node).getOrDefault(option, ""))
+                .orElse(0);
+    }
+}
