@@ -110,7 +110,8 @@ final class FixCommand extends OperationCommand.Throttled {
         List<NodeObservation> strangers = cluster.connection().strangers();
         // the keys of a stranger can be compared only with masters that serve
         if (!plan.plan().isEmpty() && cluster.connection().views().stream().anyMatch(NodeView::isLoneOwner)) {
-            notes.add("A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");
+            notes.add(
+                    "A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");
             strangers.forEach(stranger -> notes.add(stranger.address().hostAndPort()
                     + ": it has keys of another master. Run cluster fix again to make it a replica"));
             return cluster.with(plan.plan(), notes);

@@ -1,6 +1,5 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.model.preview.RiskCheck;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +16,7 @@ import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.PlanPreview.NodeChange;
 import org.clusterarium.model.preview.PlanPreview.NodeState;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.RiskCheck;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;

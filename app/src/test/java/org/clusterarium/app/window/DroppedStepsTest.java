@@ -3,10 +3,6 @@ package org.clusterarium.app.window;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.storage.PlanStore;
 import org.clusterarium.app.support.Eventually;
@@ -38,6 +37,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,12 +58,23 @@ class DroppedStepsTest {
     private static final int REPLICA = 3;
     private static final int SPARE = 4;
     /** They only wait, or ask a person. */
-    private static final Set<Class<?>> WAITING = Set.of(PlanStep.AwaitAgreement.class, PlanStep.AwaitReplica.class, PlanStep.AwaitClients.class,
-            PlanStep.AwaitReturn.class, PlanStep.HandOver.class, PlanStep.VerifyRestart.class, SentinelStep.Restart.class, PlanStep.SaveData.class, PlanStep.SaveTopology.class);
+    private static final Set<Class<?>> WAITING = Set.of(
+            PlanStep.AwaitAgreement.class,
+            PlanStep.AwaitReplica.class,
+            PlanStep.AwaitClients.class,
+            PlanStep.AwaitReturn.class,
+            PlanStep.HandOver.class,
+            PlanStep.VerifyRestart.class,
+            SentinelStep.Restart.class,
+            PlanStep.SaveData.class,
+            PlanStep.SaveTopology.class);
 
     /** Steps on three masters, a replica of the first, and a spare node. */
     enum InCluster {
-        MOVE_SLOTS(PlanStep.MoveSlots.class, "CLUSTER SETSLOT \\d+ NODE", on -> new PlanStep.MoveSlots(new SlotMove(on.id(0), on.id(1), SLOT))),
+        MOVE_SLOTS(
+                PlanStep.MoveSlots.class,
+                "CLUSTER SETSLOT \\d+ NODE",
+                on -> new PlanStep.MoveSlots(new SlotMove(on.id(0), on.id(1), SLOT))),
         MOVE_FULL_SLOTS(PlanStep.MoveSlots.class, "MIGRATE", on -> {
             // more keys than are relayed, so that they travel by MIGRATE
             IntStream.range(0, 300).forEach(i -> on.send(0, "SET " + KEY + i + " 1"));
@@ -79,28 +90,45 @@ class DroppedStepsTest {
             return new PlanStep.AddSlots(on.id(0), SLOT);
         }),
         CLAIM_SLOTS(PlanStep.ClaimSlots.class, "CLUSTER ADDSLOTS", on -> new PlanStep.ClaimSlots(on.id(1), SLOT)),
-        YIELD_SLOTS(PlanStep.YieldSlots.class, "CLUSTER DELSLOTS", on -> new PlanStep.YieldSlots(on.id(0), on.id(1), SLOT)),
+        YIELD_SLOTS(
+                PlanStep.YieldSlots.class, "CLUSTER DELSLOTS", on -> new PlanStep.YieldSlots(on.id(0), on.id(1), SLOT)),
         CLOSE_SLOTS(PlanStep.CloseSlots.class, "CLUSTER SETSLOT", on -> {
             on.send(1, "CLUSTER SETSLOT 0 IMPORTING " + on.id(0).value());
             return new PlanStep.CloseSlots(on.id(1), SLOT);
         }),
         DELETE_SLOTS(PlanStep.DeleteSlots.class, "CLUSTER DELSLOTS", on -> new PlanStep.DeleteSlots(on.id(0), SLOT)),
-        EPOCH(PlanStep.SetConfigEpoch.class, "CLUSTER SET-CONFIG-EPOCH", on -> new PlanStep.SetConfigEpoch(on.id(SPARE), 9)),
+        EPOCH(
+                PlanStep.SetConfigEpoch.class,
+                "CLUSTER SET-CONFIG-EPOCH",
+                on -> new PlanStep.SetConfigEpoch(on.id(SPARE), 9)),
         MEET(PlanStep.Meet.class, "CLUSTER MEET", on -> new PlanStep.Meet(on.id(SPARE), on.id(0))),
         FUNCTIONS(PlanStep.CopyFunctions.class, "FUNCTION LOAD", on -> {
-            on.cluster.send(0, "FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('one', function() return 1 end)");
+            on.cluster.send(
+                    0, "FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('one', function() return 1 end)");
             return new PlanStep.CopyFunctions(on.id(0), on.id(1));
         }),
-        REPLICATE(PlanStep.Replicate.class, "CLUSTER REPLICATE", on -> new PlanStep.Replicate(on.id(REPLICA), on.id(1))),
-        FAILOVER(PlanStep.Failover.class, "CLUSTER FAILOVER", on -> new PlanStep.Failover(on.id(REPLICA), on.id(0), FailoverMode.ORDERLY)),
-        FORGET(PlanStep.Forget.class, "CLUSTER FORGET", on -> new PlanStep.Forget(on.id(REPLICA), List.of(on.id(0), on.id(1), on.id(2)))),
+        REPLICATE(
+                PlanStep.Replicate.class, "CLUSTER REPLICATE", on -> new PlanStep.Replicate(on.id(REPLICA), on.id(1))),
+        FAILOVER(
+                PlanStep.Failover.class,
+                "CLUSTER FAILOVER",
+                on -> new PlanStep.Failover(on.id(REPLICA), on.id(0), FailoverMode.ORDERLY)),
+        FORGET(
+                PlanStep.Forget.class,
+                "CLUSTER FORGET",
+                on -> new PlanStep.Forget(on.id(REPLICA), List.of(on.id(0), on.id(1), on.id(2)))),
         RESET(PlanStep.Reset.class, "CLUSTER RESET", on -> new PlanStep.Reset(on.id(REPLICA), true)),
         DROP_COPIES(PlanStep.DropCopies.class, "FLUSHALL", on -> {
             on.send(SPARE, "CLUSTER ADDSLOTSRANGE 0 16383");
-            Eventually.isTrue("the spare takes a key", () -> on.send(SPARE, "SET " + KEY + " 1").isOk());
+            Eventually.isTrue(
+                    "the spare takes a key",
+                    () -> on.send(SPARE, "SET " + KEY + " 1").isOk());
             return new PlanStep.DropCopies(on.id(SPARE), true, List.of(on.id(0), on.id(1), on.id(2)));
         }),
-        CONFIGURE(PlanStep.Configure.class, "CONFIG SET", on -> new PlanStep.Configure(on.id(0), "hz", "20", "10", true, true)),
+        CONFIGURE(
+                PlanStep.Configure.class,
+                "CONFIG SET",
+                on -> new PlanStep.Configure(on.id(0), "hz", "20", "10", true, true)),
         SHUTDOWN(PlanStep.Shutdown.class, "SHUTDOWN", on -> new PlanStep.Shutdown(on.id(REPLICA)));
 
         private final Class<?> kind;
@@ -150,7 +178,8 @@ class DroppedStepsTest {
             send(1, "CLUSTER SETSLOT 0 IMPORTING " + id(0).value());
             try (OperatorConnection connection = new OperatorConnection(addresses.get(1))) {
                 connection.call(NodeCommand.of("ASKING"));
-                assertThat(connection.call(NodeCommand.of("SET", KEY, "1")).isOk()).isTrue();
+                assertThat(connection.call(NodeCommand.of("SET", KEY, "1")).isOk())
+                        .isTrue();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -158,7 +187,8 @@ class DroppedStepsTest {
         }
 
         Plan plan(PlanStep step) {
-            ClusterTopology now = ClusterNodesParser.parse(send(0, "CLUSTER NODES").exact());
+            ClusterTopology now =
+                    ClusterNodesParser.parse(send(0, "CLUSTER NODES").exact());
             List<PlannedNode> nodes = new ArrayList<>();
             for (int i = 0; i < addresses.size(); i++) {
                 nodes.add(new PlannedNode(id(i), addresses.get(i), "host"));
@@ -176,7 +206,8 @@ class DroppedStepsTest {
     }
 
     /** @param line with {0}, {1} … for the addresses */
-    private static void assertOkOnlyIfDone(String dropped, String line, List<NodeAddress> servers, Path folder) throws Exception {
+    private static void assertOkOnlyIfDone(String dropped, String line, List<NodeAddress> servers, Path folder)
+            throws Exception {
         String filled = line;
         for (int i = 0; i < servers.size(); i++) {
             filled = filled.replace("{" + i + "}", servers.get(i).hostAndPort());
@@ -184,7 +215,8 @@ class DroppedStepsTest {
         List<String> words = List.of((filled + " --yes").split(" "));
         Commands deceived = new Commands(folder.resolve("deceived"));
         try (LyingProxy proxy = new LyingProxy(dropped)) {
-            deceived.execute(Stream.concat(words.stream(), proxy.before(servers).stream()).toArray(String[]::new));
+            deceived.execute(Stream.concat(words.stream(), proxy.before(servers).stream())
+                    .toArray(String[]::new));
 
             assertThat(proxy.dropped()).as(deceived.said()).isPositive();
             assertThat(deceived.said()).doesNotContain("[OK]");
@@ -212,7 +244,10 @@ class DroppedStepsTest {
     void inACluster(InCluster row, @TempDir Path folder) throws Exception {
         try (RealCluster cluster = cluster(1);
                 RealRedis spare = server("--cluster-enabled", "yes")) {
-            Servers servers = new Servers(cluster, Stream.concat(cluster.addresses().stream(), Stream.of(spare.address())).toList());
+            Servers servers = new Servers(
+                    cluster,
+                    Stream.concat(cluster.addresses().stream(), Stream.of(spare.address()))
+                            .toList());
             PlanStep step = row.step.apply(servers);
             Path file = folder.resolve("plan");
             PlanStore.save(servers.plan(step), file);
@@ -230,21 +265,39 @@ class DroppedStepsTest {
                 RealRedis second = replicaOf(master);
                 RealRedis other = server();
                 RealRedis sentinel = sentinelOf(master, folder)) {
-            Eventually.isTrue("the Sentinel has watched both replicas for a while", () -> send(sentinel.address(), "SENTINEL REPLICAS shop").items().stream()
-                    .filter(one -> Long.parseLong(one.fields().get("role-reported-time").exact()) > 2_000).count() == 2);
+            Eventually.isTrue(
+                    "the Sentinel has watched both replicas for a while",
+                    () -> send(sentinel.address(), "SENTINEL REPLICAS shop").items().stream()
+                                    .filter(one -> Long.parseLong(one.fields()
+                                                    .get("role-reported-time")
+                                                    .exact())
+                                            > 2_000)
+                                    .count()
+                            == 2);
 
-            assertOkOnlyIfDone(row.dropped, row.line, Stream.of(master, replica, sentinel, second, other).map(RealRedis::address).toList(), folder);
+            assertOkOnlyIfDone(
+                    row.dropped,
+                    row.line,
+                    Stream.of(master, replica, sentinel, second, other)
+                            .map(RealRedis::address)
+                            .toList(),
+                    folder);
         }
     }
 
     private static RealRedis sentinelOf(RealRedis master, Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("sentinel.conf"), "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n");
+        Path file = Files.writeString(
+                folder.resolve("sentinel.conf"),
+                "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n");
         return alone(() -> RealRedis.startSentinel(file));
     }
 
     private static RealRedis replicaOf(RealRedis master) {
-        RealRedis replica = server("--replicaof", "127.0.0.1", Integer.toString(master.address().port()));
-        Eventually.isTrue("the replica follows", () -> send(replica.address(), "INFO").exact().contains("master_link_status:up"));
+        RealRedis replica = server(
+                "--replicaof", "127.0.0.1", Integer.toString(master.address().port()));
+        Eventually.isTrue(
+                "the replica follows",
+                () -> send(replica.address(), "INFO").exact().contains("master_link_status:up"));
         return replica;
     }
 
@@ -252,7 +305,8 @@ class DroppedStepsTest {
     void aDetach(@TempDir Path folder) throws Exception {
         try (RealRedis master = server();
                 RealRedis replica = replicaOf(master)) {
-            assertOkOnlyIfDone("REPLICAOF", "cluster remove-node {0} {1}", List.of(master.address(), replica.address()), folder);
+            assertOkOnlyIfDone(
+                    "REPLICAOF", "cluster remove-node {0} {1}", List.of(master.address(), replica.address()), folder);
         }
     }
 
@@ -261,7 +315,8 @@ class DroppedStepsTest {
         try (RealCluster cluster = cluster(0);
                 RealRedis source = server()) {
             send(source.address(), "SET " + KEY + " 1");
-            List<NodeAddress> servers = Stream.concat(cluster.addresses().stream(), Stream.of(source.address())).toList();
+            List<NodeAddress> servers = Stream.concat(cluster.addresses().stream(), Stream.of(source.address()))
+                    .toList();
 
             assertOkOnlyIfDone("MIGRATE", "cluster import {0} --from {3} --copy", servers, folder);
         }
@@ -272,7 +327,14 @@ class DroppedStepsTest {
         try (RealCluster cluster = cluster(0)) {
             cluster.send(0, "SET", KEY, "1");
             Path backup = folder.resolve("backup");
-            assertThat(new Commands(folder).execute("cluster", "backup", cluster.addresses().getFirst().hostAndPort(), backup.toString(), "--yes")).isZero();
+            assertThat(new Commands(folder)
+                            .execute(
+                                    "cluster",
+                                    "backup",
+                                    cluster.addresses().getFirst().hostAndPort(),
+                                    backup.toString(),
+                                    "--yes"))
+                    .isZero();
             cluster.everywhere("FLUSHALL");
 
             assertOkOnlyIfDone("MSET|RESTORE", "cluster restore " + backup + " {0}", cluster.addresses(), folder);
@@ -290,6 +352,8 @@ class DroppedStepsTest {
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {
-        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(DroppedStepsTest::kinds) : Stream.of(type);
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(DroppedStepsTest::kinds)
+                : Stream.of(type);
     }
 }

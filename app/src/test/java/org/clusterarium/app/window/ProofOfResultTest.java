@@ -146,17 +146,27 @@ class ProofOfResultTest {
         try (RealCluster cluster = RealCluster.start(3, 0, "--stop-writes-on-bgsave-error", "yes")) {
             for (int i = 0; i < 3; i++) {
                 int server = i;
-                Files.createDirectories(cluster.server(server).folder().resolve("dump.rdb").resolve("in-the-way"));
+                Files.createDirectories(
+                        cluster.server(server).folder().resolve("dump.rdb").resolve("in-the-way"));
                 cluster.send(server, "BGSAVE");
-                Eventually.isTrue("the snapshot has failed", () -> cluster.send(server, "INFO").exact().contains("rdb_last_bgsave_status:err"));
+                Eventually.isTrue(
+                        "the snapshot has failed",
+                        () -> cluster.send(server, "INFO").exact().contains("rdb_last_bgsave_status:err"));
             }
             String seed = cluster.addresses().getFirst().hostAndPort();
 
-            assertThat(commands.execute("cluster", "set-config", seed, "save=3600 1", "--yes")).as(commands.said()).isOne();
+            assertThat(commands.execute("cluster", "set-config", seed, "save=3600 1", "--yes"))
+                    .as(commands.said())
+                    .isOne();
 
-            assertThat(commands.said()).contains("it refuses writes", "It has its old value again", "Nothing was changed");
+            assertThat(commands.said())
+                    .contains("it refuses writes", "It has its old value again", "Nothing was changed");
             for (int i = 0; i < 3; i++) {
-                assertThat(cluster.send(i, "CONFIG", "GET", "save").items().getLast().exact()).isEmpty();
+                assertThat(cluster.send(i, "CONFIG", "GET", "save")
+                                .items()
+                                .getLast()
+                                .exact())
+                        .isEmpty();
             }
         }
     }

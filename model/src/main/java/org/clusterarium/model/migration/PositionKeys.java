@@ -1,9 +1,9 @@
 package org.clusterarium.model.migration;
 
-import org.clusterarium.model.topology.HashTags;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.HashTags;
 
 /** Names of the hashes in which the target stores how far each slot is. Each one is in the slot that it describes, in database 0. */
 public final class PositionKeys {

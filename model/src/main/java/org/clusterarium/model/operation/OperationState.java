@@ -98,7 +98,8 @@ public final class OperationState {
                         .filter(reason -> reason.what() == PlanObstacle.SENTINEL_REFUSES
                                 || reason.what() == PlanObstacle.KEYS_ONLY_THERE
                                 || reason.what() == PlanObstacle.PROBE_REFUSED
-                                || reason.what() == PlanObstacle.TRIAL_UNDONE && reason.all().noneMatch(harm -> harm.what() == PlanObstacle.TRIAL_EVICTS))
+                                || reason.what() == PlanObstacle.TRIAL_UNDONE
+                                        && reason.all().noneMatch(harm -> harm.what() == PlanObstacle.TRIAL_EVICTS))
                         .isPresent();
     }
 

@@ -230,7 +230,9 @@ public final class RecoveryAdvisor {
         return state.reason(step.number())
                 .filter(reason -> switch (Remedy.of(reason)) {
                     case MORE_MEMORY, WRITES, REPLACE_OR_REMOVE -> true;
-                    case CREDENTIALS, NONE -> reason.text().contains(MigrateCommand.FROM_TARGET) || reason.text().contains("DUMP payload version");
+                    case CREDENTIALS, NONE ->
+                        reason.text().contains(MigrateCommand.FROM_TARGET)
+                                || reason.text().contains("DUMP payload version");
                     case NODE, CLUSTER -> false;
                 })
                 .isPresent();

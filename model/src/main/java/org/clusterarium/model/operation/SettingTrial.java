@@ -1,11 +1,11 @@
 package org.clusterarium.model.operation;
 
-import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.NodeCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -54,7 +54,9 @@ public final class SettingTrial {
         } else if (!obstacles.isEmpty() || answeredPing && !replies.getFirst().isOk()) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));
         }
-        return rise(now, "connected_slaves") < 0 ? Optional.of(Reason.of(PlanObstacle.TRIAL_LOSES_REPLICA)) : Optional.empty();
+        return rise(now, "connected_slaves") < 0
+                ? Optional.of(Reason.of(PlanObstacle.TRIAL_LOSES_REPLICA))
+                : Optional.empty();
     }
 
     private boolean wasFull() {

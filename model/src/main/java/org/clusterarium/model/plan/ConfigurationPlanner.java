@@ -1,13 +1,13 @@
 package org.clusterarium.model.plan;
 
-import org.clusterarium.model.topology.ClusterNode;
-import java.util.Map;
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /** Plans the same value of a configuration option for several nodes. */
@@ -27,12 +27,16 @@ public final class ConfigurationPlanner {
                 .filter(node -> !node.getValue().equals(value))
                 .sorted(Map.Entry.comparingByKey(fullestMasterFirst(picture)))
                 .toList();
-        changing.forEach(node -> plan.add(new PlanStep.Configure(node.getKey(), option, value, node.getValue(), true, node.equals(changing.getFirst()))));
+        changing.forEach(node -> plan.add(new PlanStep.Configure(
+                node.getKey(), option, value, node.getValue(), true, node.equals(changing.getFirst()))));
         return plan.build();
     }
 
     private static Comparator<NodeId> fullestMasterFirst(ClusterPicture picture) {
-        return Comparator.comparing((NodeId id) -> picture.topology().node(id).filter(ClusterNode::isMaster).isEmpty())
+        return Comparator.comparing((NodeId id) -> picture.topology()
+                        .node(id)
+                        .filter(ClusterNode::isMaster)
+                        .isEmpty())
                 .thenComparing(id -> -picture.factsOf(id).usedMemoryBytes());
     }
 

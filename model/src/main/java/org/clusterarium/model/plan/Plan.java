@@ -1,11 +1,11 @@
 package org.clusterarium.model.plan;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
@@ -63,12 +63,14 @@ public record Plan(
 
     /** The same plan, in which changes of options leave the configuration files as they are. */
     public Plan withoutRewrite() {
-        return withSettings(set -> new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false, set.isTrial()));
+        return withSettings(set ->
+                new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false, set.isTrial()));
     }
 
     /** The same plan for a value whose harm the user must accept beforehand. A trial would only undo it. */
     public Plan withoutTrial() {
-        return withSettings(set -> new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), set.rewrite(), false));
+        return withSettings(set ->
+                new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), set.rewrite(), false));
     }
 
     private Plan withSettings(UnaryOperator<PlanStep.Configure> change) {

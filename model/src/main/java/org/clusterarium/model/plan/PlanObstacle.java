@@ -217,7 +217,8 @@ public enum PlanObstacle {
     AOF_UNWRITTEN(
             "node {0} could not write its append-only file, so its configuration file was not changed. Make room on its disk, or leave appendonly off"),
     TRIAL_UNDONE("node {0} got worse with the new value of {1}: {2}. It has its old value again"),
-    TRIAL_NOT_UNDONE("node {0} got worse with the new value of {1}: {2}. It does not report its old value, so set that by hand"),
+    TRIAL_NOT_UNDONE(
+            "node {0} got worse with the new value of {1}: {2}. It does not report its old value, so set that by hand"),
     TRIAL_EVICTS("it has evicted keys ({0})"),
     TRIAL_NO_CONNECTIONS("it has almost no free connections"),
     TRIAL_NO_WRITES("it refuses writes"),

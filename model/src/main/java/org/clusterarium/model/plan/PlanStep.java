@@ -278,7 +278,8 @@ public sealed interface PlanStep {
      * @param isTrial whether the node is watched for a moment, and gets its old value back if its health gets worse
      */
     @WireName("Configure")
-    record Configure(NodeId node, String parameter, String value, String before, boolean rewrite, boolean isTrial) implements PlanStep {
+    record Configure(NodeId node, String parameter, String value, String before, boolean rewrite, boolean isTrial)
+            implements PlanStep {
         /** @throws RefusedException for a secret: plans are files, and may come from others */
         public Configure {
             ConfigurationPlanner.requireNoSecret(parameter);

@@ -1,8 +1,8 @@
 package org.clusterarium.model.preview;
 
-import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,10 @@ public record PlanPreview(
 
     /** The checks that have examined the plan, or those that lacked facts. */
     public List<RiskCheck> checks(boolean hadFacts) {
-        return checks.keySet().stream().filter(check -> checks.get(check).equals(hadFacts)).sorted().toList();
+        return checks.keySet().stream()
+                .filter(check -> checks.get(check).equals(hadFacts))
+                .sorted()
+                .toList();
     }
 
     /** How long the moves take. */

@@ -1,8 +1,8 @@
 package org.clusterarium.model.preview;
 
-import java.util.EnumMap;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +67,9 @@ final class RiskAssessor {
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
-        assessor.ran(RiskCheck.REQUIRED_REPLICAS, picture.topology().masters().stream().map(ClusterNode::id).toArray(NodeId[]::new));
+        assessor.ran(
+                RiskCheck.REQUIRED_REPLICAS,
+                picture.topology().masters().stream().map(ClusterNode::id).toArray(NodeId[]::new));
         assessor.risks.addAll(SettingRisks.risks(plan, picture));
 
         plan.steps().forEach(assessor::assessStep);
@@ -91,7 +93,11 @@ final class RiskAssessor {
 
     /** @param nodes whose facts the check needs. A newcomer is empty, and has none */
     private void ran(RiskCheck check, NodeId... nodes) {
-        ran(check, Stream.of(nodes).allMatch(node -> picture.facts().containsKey(node) || picture.topology().node(node).isEmpty()));
+        ran(
+                check,
+                Stream.of(nodes)
+                        .allMatch(node -> picture.facts().containsKey(node)
+                                || picture.topology().node(node).isEmpty()));
     }
 
     private void ran(RiskCheck check, boolean hadFacts) {
@@ -218,7 +224,9 @@ final class RiskAssessor {
                 assessPause(failover);
             }
             case SentinelStep.Reset reset -> assess(reset);
-            case PlanStep.Configure set when plan.kind() == PlanKind.CONFIGURE -> ran(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
+            case PlanStep.Configure set
+            when plan.kind() == PlanKind.CONFIGURE ->
+                ran(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
             case PlanStep.Replicate replicate
             when plan.kind() != PlanKind.CREATE && plan.kind() != PlanKind.MAINTENANCE -> {
                 long bytes = picture.factsOf(replicate.master()).usedMemoryBytes();

@@ -249,7 +249,15 @@ class OperationTest {
         Plan plan = plan(new PlanStep.MoveSlots(new SlotMove(id(0), id(3), slots)));
         OpenSlot open = new OpenSlot(2, OpenSlot.Direction.MIGRATING, id(3));
         ClusterTopology now = Clusters.change(BEFORE, id(0), node -> node.withOpenSlots(List.of(open)));
-        for (String refusal : List.of("OOM command not allowed", "NOREPLICAS Not enough", "MISCONF Redis is", "ERR DUMP payload version or checksum are wrong", "ERR Bad data format", "ERR unknown command", "NOPERM this user", "BUSYKEY Target key name")) {
+        for (String refusal : List.of(
+                "OOM command not allowed",
+                "NOREPLICAS Not enough",
+                "MISCONF Redis is",
+                "ERR DUMP payload version or checksum are wrong",
+                "ERR Bad data format",
+                "ERR unknown command",
+                "NOPERM this user",
+                "BUSYKEY Target key name")) {
             OperationState failed = OperationState.of(Operation.prepare("refused", plan, BEFORE, 6))
                     .after(new OperationEvent.Begun(0))
                     .after(new OperationEvent.Failed(

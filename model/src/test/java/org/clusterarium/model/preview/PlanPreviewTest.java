@@ -131,7 +131,8 @@ class PlanPreviewTest {
         ClusterPicture picture = picture(topology, SlotLoad.of(bytes), Map.of());
         Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Number(id(1), 10, List.of(id(0))));
         PlanPreview weighed = PlanPreview.of(plan, picture, MoveRates.DEFAULT);
-        PlanPreview looked = weighed.with(MoveContents.ofRisks(List.of(new Risk.BigKey(id(0), 5, "big:hash", 23_000_000, 400, false))));
+        PlanPreview looked = weighed.with(
+                MoveContents.ofRisks(List.of(new Risk.BigKey(id(0), 5, "big:hash", 23_000_000, 400, false))));
         assertThat(weighed.movedBytes()).hasValue(1_000);
         assertThat(looked.movedBytes()).hasValue(23_001_000);
         assertThat(looked.millis()).isEqualTo(weighed.millis() + 400);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.model.plan.Clusters.id;
 
-import org.clusterarium.model.plan.PlanStep;
-import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +14,10 @@ import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,17 +100,25 @@ class SettingRisksTest {
         assertThat(PlanPreview.of(memory, told, MoveRates.DEFAULT).checks(true))
                 .contains(RiskCheck.SETTINGS, RiskCheck.REQUIRED_REPLICAS)
                 .doesNotContain(RiskCheck.LAG, RiskCheck.FORMATS);
-        assertThat(PlanPreview.of(unknown, told, MoveRates.DEFAULT).checks(false)).containsExactly(RiskCheck.SETTINGS);
-        assertThat(PlanPreview.of(memory, ClusterPicture.of(CLUSTER), MoveRates.DEFAULT).checks(false))
+        assertThat(PlanPreview.of(unknown, told, MoveRates.DEFAULT).checks(false))
+                .containsExactly(RiskCheck.SETTINGS);
+        assertThat(PlanPreview.of(memory, ClusterPicture.of(CLUSTER), MoveRates.DEFAULT)
+                        .checks(false))
                 .containsExactly(RiskCheck.REQUIRED_REPLICAS, RiskCheck.SETTINGS);
     }
 
     @Test
     void aValueGoesToAMasterFirst() {
-        Plan plan = ConfigurationPlanner.plan(picture("8.8.0", 0), "hz", "20", new TreeMap<>(Map.of(id(3), "10", id(1), "10", id(2), "10")));
+        Plan plan = ConfigurationPlanner.plan(
+                picture("8.8.0", 0), "hz", "20", new TreeMap<>(Map.of(id(3), "10", id(1), "10", id(2), "10")));
 
-        assertThat(plan.steps()).map(step -> ((PlanStep.Configure) step).isTrial()).containsExactly(true, false, false);
-        assertThat(CLUSTER.node(((PlanStep.Configure) plan.steps().getFirst()).node()).orElseThrow().isMaster()).isTrue();
+        assertThat(plan.steps())
+                .map(step -> ((PlanStep.Configure) step).isTrial())
+                .containsExactly(true, false, false);
+        assertThat(CLUSTER.node(((PlanStep.Configure) plan.steps().getFirst()).node())
+                        .orElseThrow()
+                        .isMaster())
+                .isTrue();
     }
 
     @ParameterizedTest

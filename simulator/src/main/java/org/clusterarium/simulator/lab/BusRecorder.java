@@ -1,6 +1,5 @@
 package org.clusterarium.simulator.lab;
 
-import org.jspecify.annotations.Nullable;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,6 +14,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the two ends of every bus connection together: the n-th message sent at one end is the n-th received at the other. Called by all
@@ -99,7 +99,8 @@ final class BusRecorder {
     /** A node's process is gone with all its connections: what was on its way to or from it is lost. */
     synchronized void died(NodeId node) {
         List<Flow> gone = flows.keySet().stream()
-                .filter(flow -> node.equals(sender(flow.from(), flow.to())) || node.equals(sender(flow.to(), flow.from())))
+                .filter(flow ->
+                        node.equals(sender(flow.from(), flow.to())) || node.equals(sender(flow.to(), flow.from())))
                 .toList();
         gone.stream().map(flows::remove).forEach(state -> state.inFlight.forEach(timeline::lost));
     }
@@ -115,6 +116,7 @@ final class BusRecorder {
             flows.values().removeIf(flow -> flow.inFlight.isEmpty() && flow.early.isEmpty());
         }
         return flows.compute(
-                new Flow(from, to), (key, known) -> known != null && known.sender.equals(sender) ? known : new FlowState(sender));
+                new Flow(from, to),
+                (key, known) -> known != null && known.sender.equals(sender) ? known : new FlowState(sender));
     }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.test.operation.Program.Outcome;
 import org.clusterarium.test.server.Await;
@@ -73,7 +73,8 @@ final class DisturbedCluster implements AutoCloseable {
                 DIRECTIVES
                         + (databases > 1 ? "cluster-databases " + databases + "\n" : "")
                         + (kind == Kind.REDIS_8_6 || kind == Kind.REDIS_8_8 ? SLOW_SNAPSHOTS : ""));
-        servers.start(IntStream.range(0, 6).mapToObj(i -> kinds.get(i % kinds.size())).toArray(Kind[]::new));
+        servers.start(
+                IntStream.range(0, 6).mapToObj(i -> kinds.get(i % kinds.size())).toArray(Kind[]::new));
         servers.create(1);
         servers.startAnother(kind);
         this.program = new WarmProgram(

@@ -2,16 +2,16 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
-import java.util.Set;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -81,8 +81,9 @@ class DisturbedOperationsTest {
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
                 .filter(setting -> !isUsual || Setting.USUAL.contains(setting))
-                .filter(setting ->
-                        List.of(System.getProperty("disturb.on", setting.name()).split(",")).contains(setting.name()))
+                .filter(setting -> List.of(
+                                System.getProperty("disturb.on", setting.name()).split(","))
+                        .contains(setting.name()))
                 .toList();
         settings.forEach(setting -> setting.kinds.forEach(Kind::cli));
         List<String> failures = new ArrayList<>();

@@ -35,11 +35,14 @@ enum KeyType {
     }
 
     List<String> add(String key, String element) {
-        return List.of(add.replace("KEY ", key + " ").replace("ELEMENT", element).split(" "));
+        return List.of(
+                add.replace("KEY ", key + " ").replace("ELEMENT", element).split(" "));
     }
 
     List<String> read(String key) {
-        return Stream.of(read.split(" ")).map(word -> word.equals("KEY") ? key : word).toList();
+        return Stream.of(read.split(" "))
+                .map(word -> word.equals("KEY") ? key : word)
+                .toList();
     }
 
     /** All elements of a reply to {@link #read} as one text; empty if there is no key. */
@@ -47,10 +50,14 @@ enum KeyType {
         if (this == STRING) {
             return reply == null ? "" : (String) reply;
         }
-        return texts((List<?>) reply).filter(text -> text.startsWith("+")).sorted().collect(Collectors.joining());
+        return texts((List<?>) reply)
+                .filter(text -> text.startsWith("+"))
+                .sorted()
+                .collect(Collectors.joining());
     }
 
     private static Stream<String> texts(List<?> items) {
-        return items.stream().flatMap(item -> item instanceof List<?> inner ? texts(inner) : Stream.of(String.valueOf(item)));
+        return items.stream()
+                .flatMap(item -> item instanceof List<?> inner ? texts(inner) : Stream.of(String.valueOf(item)));
     }
 }

@@ -2,11 +2,10 @@ package org.clusterarium.test.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.test.server.RespClient.ErrorReply;
-import java.util.Locale;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -15,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.clusterarium.test.server.ClusterClient;
+import org.clusterarium.test.server.RespClient.ErrorReply;
 
 /**
  * Sets, deletes and adds elements without end, from a thread of its own, and knows what each key must hold: what was acknowledged last, or, where a
@@ -67,7 +67,8 @@ final class RememberingWriter implements AutoCloseable {
             assertThat(client.callAll(
                                     name -> type(name).add(name, known.get(name).getFirst()))
                             .values())
-                    .doesNotContainNull().noneMatch(ErrorReply.class::isInstance);
+                    .doesNotContainNull()
+                    .noneMatch(ErrorReply.class::isInstance);
         }
         thread.setDaemon(true);
         thread.start();
@@ -107,9 +108,8 @@ final class RememberingWriter implements AutoCloseable {
         String value = name + "#" + writes + "x".repeat(random.nextInt(120));
         String element = element();
         boolean adds = what < 3 || type(name) != KeyType.STRING;
-        List<String> command = what == 0
-                ? List.of("DEL", name)
-                : adds ? type(name).add(name, element) : List.of("SET", name, value);
+        List<String> command =
+                what == 0 ? List.of("DEL", name) : adds ? type(name).add(name, element) : List.of("SET", name, value);
         List<String> before = known.get(name);
         List<String> after = what == 0
                 ? List.of(ABSENT)

@@ -1,13 +1,11 @@
 package org.clusterarium.views.words;
 
-import org.clusterarium.model.preview.RiskCheck;
-import org.clusterarium.model.preview.PlanPreview;
-import java.util.stream.Collectors;
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.clusterarium.model.plan.Balance;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -16,7 +14,9 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.RiskCheck;
 import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
@@ -56,7 +56,9 @@ public final class PlanWords {
     }
 
     private String checks(List<RiskCheck> checks) {
-        return checks.stream().map(check -> texts.get("check." + check)).collect(Collectors.joining(texts.get("comma")));
+        return checks.stream()
+                .map(check -> texts.get("check." + check))
+                .collect(Collectors.joining(texts.get("comma")));
     }
 
     /** What the step does or waits for, in one sentence without a full stop. */

@@ -2,23 +2,23 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import java.time.ZoneOffset;
-import java.util.OptionalLong;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
-import org.clusterarium.model.health.Standing;
-import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.ServerFinding;
-import org.clusterarium.model.check.Finding;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerFinding;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
@@ -64,7 +64,8 @@ class HealthViewModelTest {
         Standing standing = new Standing(judged, Allowance.NONE, false, OptionalLong.empty());
 
         assertThat(judged.state()).isEqualTo(HealthState.MAINTENANCE);
-        assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(DeploymentSnapshot.EMPTY)))
+        assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC)
+                        .reason(standing, NodeNames.of(DeploymentSnapshot.EMPTY)))
                 .startsWith("Read-only since the switch");
     }
 

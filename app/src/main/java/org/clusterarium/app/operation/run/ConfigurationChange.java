@@ -1,8 +1,5 @@
 package org.clusterarium.app.operation.run;
 
-import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.preview.MoveRates;
-import org.clusterarium.model.preview.PlanPreview;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +14,9 @@ import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.NodeId;
 
 /** Plans the same value of an option for several nodes, from the values that they have now. */

@@ -1,17 +1,17 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.app.operation.ServerQuery;
-import org.clusterarium.model.operation.SettingTrial;
-import org.clusterarium.model.plan.Reason;
-import java.util.function.Consumer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.SettingTrial;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
 final class ConfigureStep extends NodeStep {
@@ -31,14 +31,21 @@ final class ConfigureStep extends NodeStep {
     @Override
     public void begin() {
         if (step.isTrial()) {
-            askInTurn(step.node(), SettingTrial.QUESTIONS, before -> set(step.value(), () -> watch(new SettingTrial(before), 0)));
+            askInTurn(
+                    step.node(),
+                    SettingTrial.QUESTIONS,
+                    before -> set(step.value(), () -> watch(new SettingTrial(before), 0)));
         } else {
             set(step.value(), this::save);
         }
     }
 
     private void set(String value, Runnable then) {
-        order(step.node(), List.of(NodeCommand.of("CONFIG", "SET", step.parameter(), value)), PlanObstacle.TAKES_IT_NOT, then);
+        order(
+                step.node(),
+                List.of(NodeCommand.of("CONFIG", "SET", step.parameter(), value)),
+                PlanObstacle.TAKES_IT_NOT,
+                then);
     }
 
     /** Also if a stop is wanted: the node must not be left with a value that harms it. */
@@ -57,10 +64,16 @@ final class ConfigureStep extends NodeStep {
 
     private void undo(Reason harm) {
         NodeCommand get = NodeCommand.of("CONFIG", "GET", step.parameter());
-        set(step.before(), () -> ask(step.node(), get, now -> {
-            boolean isBack = ServerQuery.settings(List.of(now)).containsValue(step.before());
-            fail(why(isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE, step.node(), step.parameter(), harm));
-        }));
+        set(
+                step.before(),
+                () -> ask(step.node(), get, now -> {
+                    boolean isBack = ServerQuery.settings(List.of(now)).containsValue(step.before());
+                    fail(why(
+                            isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                            step.node(),
+                            step.parameter(),
+                            harm));
+                }));
     }
 
     private void save() {

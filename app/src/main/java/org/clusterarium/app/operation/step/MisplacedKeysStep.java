@@ -1,6 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.operation.LeavingKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.LeavingKeys;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;

@@ -140,7 +140,9 @@ final class SentinelFailoverStep extends NodeStep {
     /** A replica counts the writes of its new master, so only a master tells. */
     private static long changes(NodeReply server) {
         InfoReply info = InfoReply.of(server);
-        return info.text("role").equals(Optional.of("master")) ? info.number("rdb_changes_since_last_save").orElse(0) : 0;
+        return info.text("role").equals(Optional.of("master"))
+                ? info.number("rdb_changes_since_last_save").orElse(0)
+                : 0;
     }
 
     private boolean blocksTooLong(NodeReply ofMaster) {
