@@ -156,6 +156,7 @@ abstract class OperationCommand extends ServerCommand {
         }
         if (evict) {
             accepted.add(PlanObstacle.TARGET_EVICTS);
+            accepted.add(PlanObstacle.IMPORT_EVICTS);
         }
         if (stopWrites) {
             accepted.add(PlanObstacle.WRITES_STOP);
@@ -327,7 +328,8 @@ abstract class OperationCommand extends ServerCommand {
         } catch (RefusedException refused) {
             String wayOut = switch (refused.reason().what()) {
                 case KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
-                case TARGET_EVICTS, TARGET_FILLS -> " Nothing was changed; --evict moves them all the same.";
+                case TARGET_EVICTS, TARGET_FILLS, IMPORT_EVICTS ->
+                    " Nothing was changed; --evict moves them all the same.";
                 case SERVER_FORGOTTEN ->
                     " Nothing was changed; if it is gone for good, --forget-servers resets all the same.";
                 default -> "";

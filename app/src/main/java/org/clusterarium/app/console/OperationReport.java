@@ -215,14 +215,20 @@ final class OperationReport implements OperationListener {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
                 remedies(state).forEach(console::println);
-                console.println(
-                        state.hasChangedNothing()
-                                ? "Nothing was changed."
-                                : "To continue, run clusterarium cluster resume; to undo, add --roll-back.");
+                console.println(wayOut(state));
             }
         }
 
         return phase == OperationPhase.DONE ? 0 : 1;
+    }
+
+    private static String wayOut(OperationState state) {
+        if (!state.losses().isEmpty()) {
+            return "No more slots move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
+        }
+        return state.hasChangedNothing()
+                ? "Nothing was changed."
+                : "To continue, run clusterarium cluster resume; to undo, add --roll-back.";
     }
 
     private List<String> texts(List<Reason> reasons) {

@@ -96,6 +96,8 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
             case Risk.WritesStop stop ->
                 refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
             case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
+            case Risk.KeysMissing lack ->
+                refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var heir, var used, var most, var guess) ->
                 refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
             case Risk.Setting set

@@ -70,7 +70,7 @@ public final class ServerCapabilities {
     private final Set<NodeId> withOpenSlots;
     private final Set<Way> relayed;
     private final PeerPorts ports;
-    /** By their targets, slots that the servers have failed to move by themselves. */
+    /** By their targets, slots that the servers have failed to move by themselves, or should not. */
     private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
 
     private ServerCapabilities(
@@ -132,15 +132,23 @@ public final class ServerCapabilities {
                         .toList()),
                 relays.keySet(),
                 PeerPorts.of(ports));
-        routes.stream()
-                .map(Way::target)
-                .distinct()
+        List<NodeId> targets = routes.stream().map(Way::target).distinct().toList();
+        TargetReplicas replicas = new TargetReplicas(context.gateway(), now, targets);
+        targets.stream()
                 .filter(target -> asked.known(target).contains("MIGRATESLOTS"))
-                .forEach(target ->
-                        asked.unreadable.put(target, failedImports(context.gateway(), addresses.addressOf(target))));
+                .forEach(target -> asked.unreadable.put(
+                        target,
+                        replicas.predateSlotMigration(target)
+                                ? SlotSet.ALL
+                                : failedImports(context.gateway(), addresses.addressOf(target))));
         steps.forEach(step -> asked.requireWay(context, step, addresses, now));
         routes.forEach(asked::requireKeys);
-        asked.requireReplicasRead(context.gateway(), plan.kind(), routes, now);
+        // a repair or a roll-back must be able to close slots. An old replica must not prevent that
+        routes.stream()
+                .filter(way -> plan.kind() != PlanKind.FIX
+                        && plan.kind() != PlanKind.UNDO
+                        && asked.of(way.source()).keys() > 0)
+                .forEach(way -> replicas.requireFormat(way.source(), asked.format(way.source()), way.target()));
         copies.forEach(asked::requireDatabases);
         copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
         relays.entrySet()
@@ -297,37 +305,6 @@ public final class ServerCapabilities {
         if (target.cannotRead(source, reads)) {
             throw new RefusedException(obstacle, way.source(), source.name(), way.target(), target.name());
         }
-    }
-
-    /** A target passes keys on as it gets them. A replica that cannot read them drops them, and keeps its link up. */
-    private void requireReplicasRead(ClusterGateway gateway, PlanKind kind, Set<Way> routes, ClusterTopology now) {
-        // a repair or a roll-back must be able to close slots. An old replica must not prevent that
-        if (kind == PlanKind.FIX || kind == PlanKind.UNDO) {
-            return;
-        }
-        Map<NodeAddress, KeyFormat> formats = KeyFormat.ask(
-                gateway,
-                routes.stream()
-                        .flatMap(way -> linkedReplicas(way, now))
-                        .map(ClusterNode::address)
-                        .distinct()
-                        .toList());
-        for (Way way : routes) {
-            KeyFormat source = format(way.source());
-            linkedReplicas(way, now).forEach(replica -> {
-                KeyFormat own = formats.getOrDefault(replica.address(), KeyFormat.UNKNOWN);
-                if (own.cannotRead(source, RdbVersions::takesKeysOf)) {
-                    throw new RefusedException(
-                            PlanObstacle.REPLICA_TOO_OLD, way.source(), source.name(), replica.id(), own.name());
-                }
-            });
-        }
-    }
-
-    /** Of the target, if keys will arrive there. */
-    private Stream<ClusterNode> linkedReplicas(Way way, ClusterTopology now) {
-        return now.replicasOf(way.target()).stream()
-                .filter(replica -> replica.isUsable() && of(way.source()).keys() > 0);
     }
 
     /** The format in which the node sends keys. */

@@ -55,6 +55,22 @@ public record ServerFeatures(
     static final ServerFeatures SILENT = new ServerFeatures(
             KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 
+    /** A server that moves slots by itself sends large values as these commands. A target that has renamed one of them drops the keys. */
+    private static final NodeCommand COPY_COMMANDS = NodeCommand.of(
+            "COMMAND",
+            "INFO",
+            "SET",
+            "RPUSH",
+            "SADD",
+            "ZADD",
+            "HMSET",
+            "HPEXPIREAT",
+            "XADD",
+            "XSETID",
+            "XGROUP",
+            "XCLAIM",
+            "PEXPIREAT");
+
     /** To be sent together; {@link #of} takes the replies. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(
@@ -65,7 +81,8 @@ public record ServerFeatures(
                             NodeCommand.of("CONFIG", "GET", "databases"),
                             NodeCommand.of("INFO", "commandstats"),
                             LIBRARIES,
-                            KeyFormat.QUESTION),
+                            KeyFormat.QUESTION,
+                            COPY_COMMANDS),
                     WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
             .toList();
 
@@ -90,9 +107,11 @@ public record ServerFeatures(
                                 .isPresent()
                 || used.text("cmdstat_msetex").isPresent()
                         && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
+        boolean lacksCommands = replies.get(8).items().stream()
+                .anyMatch(command -> command.items().isEmpty());
         return new ServerFeatures(
                 KeyFormat.of(info, replies.get(7)),
-                mixes || loses ? Set.of() : MasterProbes.slotMoveCommands(replies.get(0)),
+                mixes || loses || lacksCommands ? Set.of() : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
                 databases,
                 filled,

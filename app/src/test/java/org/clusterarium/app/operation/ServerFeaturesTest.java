@@ -28,6 +28,7 @@ class ServerFeaturesTest {
                 pair("databases", "16"),
                 NodeReply.Text.of(commands),
                 new NodeReply.Sequence(List.of()),
+                new NodeReply.Nothing(),
                 new NodeReply.Nothing()));
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Eventually;
@@ -172,6 +173,20 @@ class ProofOfResultTest {
     }
 
     @Test
+    void anImportThatWouldEvictKeysNeedsItsOwnOption() throws Exception {
+        try (RealCluster cluster = RealCluster.start(3, 0, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
+                RealRedis source = RealRedis.start()) {
+            send(source.address(), "SETRANGE large 20000000 x");
+            List<NodeAddress> servers = List.of(cluster.addresses().getFirst(), source.address());
+
+            assertThat(run("cluster import {0} --from {1}", servers, List.of())).isOne();
+
+            assertThat(commands.said()).contains("would delete keys", "--evict");
+            assertThat(keys(source.address())).isOne();
+        }
+    }
+
+    @Test
     void aDroppedImportIsNoticed() throws Exception {
         try (RealCluster cluster = RealCluster.start(3, 0);
                 RealRedis source = RealRedis.start()) {
@@ -224,6 +239,103 @@ class ProofOfResultTest {
         }
     }
 
+    @Test
+    void aRollBackBringsKeysHomeFromASlotThatCannotBeCompleted() throws Exception {
+        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000")) {
+            List<NodeAddress> servers = cluster.addresses();
+            IntStream.range(0, 1_000).forEach(i -> cluster.send(0, "SET", TAGS.getFirst() + i, "value"));
+            CompletableFuture<Integer> move =
+                    CompletableFuture.supplyAsync(() -> reshard(servers, List.of("--throttle", "50")));
+            Eventually.isTrue(
+                    "keys have arrived",
+                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Whole keys && keys.value() > 1);
+            cluster.send(1, "CONFIG", "SET", "maxmemory", "1");
+            assertThat(move.get()).as(commands.said()).isOne();
+
+            assertThat(commands.execute("cluster", "resume", servers.getFirst().hostAndPort(), "--roll-back"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(keys(servers.get(0))).isEqualTo(1_000);
+            assertThat(cluster.send(0, "CLUSTER", "NODES").exact()).doesNotContain("->-");
+        }
+    }
+
+    @Test
+    void aFailoverToAReplicaThatLacksKeysNeedsItsOwnOption() throws Exception {
+        try (RealCluster cluster =
+                RealCluster.start(3, 1, "--cluster-node-timeout", "15000", "--maxmemory-policy", "allkeys-lru")) {
+            List<NodeAddress> servers = cluster.addresses();
+            fill(servers.get(0));
+            Eventually.isTrue(
+                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Whole(120)));
+            cluster.send(3, "CONFIG", "SET", "replica-ignore-maxmemory", "no", "maxmemory", "1");
+            Eventually.isTrue(
+                    "the replica has evicted them",
+                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Whole(0)));
+            cluster.send(3, "CONFIG", "SET", "maxmemory", "0");
+
+            commands.execute("cluster", "check", servers.getFirst().hostAndPort());
+            assertThat(commands.said()).contains("has only 0 of the 120 keys");
+            assertThat(run("cluster failover {0} {3}", servers, List.of())).isOne();
+            assertThat(commands.said()).contains("--lose-writes");
+        }
+    }
+
+    @Test
+    void aValueThatMakesAMasterWantMoreReplicasIsUndone() throws Exception {
+        try (RealCluster cluster =
+                RealCluster.start(3, 3, "--min-replicas-max-lag", "0", "--min-replicas-to-write", "2")) {
+            assertThat(run("cluster set-config {0} min-replicas-max-lag=10", cluster.addresses(), List.of()))
+                    .isOne();
+
+            assertThat(commands.said()).contains("it refuses writes", "It has its old value again");
+            fill(cluster.addresses().getFirst());
+        }
+    }
+
+    @Test
+    void aReplicaOfValkey8GetsNoCommandOfASlotMigration() throws Exception {
+        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_8, 3, 3, "--cluster-node-timeout", "15000")) {
+            upgrade(cluster, 0, TestServer.VALKEY_9);
+            upgrade(cluster, 1, TestServer.VALKEY_9);
+            fill(cluster.addresses().get(0));
+
+            assertThat(reshard(cluster.addresses(), List.of()))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(cluster.send(4, "INFO", "stats").exact()).contains("unexpected_error_replies:0");
+        }
+    }
+
+    /** The source would send this key as ZADD commands. */
+    @Test
+    void aTargetThatLacksACommandOfTheCopyGetsItsKeysByMigrate() throws Exception {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_8, 3, 0, "--rename-command", "ZADD", "RANK")) {
+            for (int i = 0; i < 600; i++) {
+                cluster.send(0, "RANK", TAGS.getFirst(), Integer.toString(i), "member" + i);
+            }
+
+            assertThat(reshard(cluster.addresses(), List.of()))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(cluster.send(1, "ZCARD", TAGS.getFirst())).isEqualTo(new NodeReply.Whole(600));
+        }
+    }
+
+    @Test
+    void aMoveToANewerServerSaysThatItCannotBeUndone() {
+        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0)) {
+            upgrade(cluster, 1);
+
+            assertThat(reshard(cluster.addresses(), List.of())).isZero();
+
+            assertThat(commands.said()).contains("Cannot be undone", "cannot read keys of the newer");
+        }
+    }
+
     /** The proxy lets the test key seem to arrive. */
     @Test
     void aMoveStopsAfterItsFirstPartIfKeysAreLost() throws Exception {
@@ -236,6 +348,14 @@ class ProofOfResultTest {
 
             assertThat(commands.said()).contains("keys of type hash were lost").doesNotContain("[OK]");
             assertThat(keys(cluster.addresses().get(0))).isEqualTo(KEYS_PER_SLOT);
+
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            assertThat(commands.execute("cluster", "resume", seed, "--yes")).isOne();
+            assertThat(commands.said()).contains("more keys could be lost");
+            commands.execute("cluster", "resume", seed, "--roll-back");
+            assertThat(commands.said())
+                    .contains("does not bring lost keys back")
+                    .doesNotContain("[OK]");
         }
     }
 
@@ -272,8 +392,12 @@ class ProofOfResultTest {
     }
 
     private static void upgrade(RealCluster cluster, int server) {
+        upgrade(cluster, server, TestServer.REDIS_8_6);
+    }
+
+    private static void upgrade(RealCluster cluster, int server, TestServer version) {
         cluster.server(server).kill();
-        cluster.server(server).startAgain(TestServer.REDIS_8_6);
+        cluster.server(server).startAgain(version);
         Eventually.isTrue(
                 "the cluster is whole",
                 () -> IntStream.range(0, cluster.addresses().size())

@@ -29,6 +29,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param sharesOpenSlots whether SETSLOT at this master reaches its replicas too, as since Valkey 8
  * @param histories as {@link NodeInfo#histories()}
  * @param copies as {@link NodeInfo#copies()}
+ * @param clients as {@link NodeInfo#clients()}
  * @param wantedReplicas how many must be up to date for the master to take writes ({@code min-replicas-to-write}); 0 if none or unknown
  * @param hiddenKeys keys that the node holds, but shows in none of its slots; see {@link org.clusterarium.model.parse.KnownDefect#KEYS_HIDDEN}
  * @param repeatedImport a migration to this node that fails again and again
@@ -49,6 +50,7 @@ public record NodeFacts(
         boolean sharesOpenSlots,
         Set<String> histories,
         CopyFigures copies,
+        long clients,
         int wantedReplicas,
         long hiddenKeys,
         Optional<RepeatedImport> repeatedImport) {
@@ -73,6 +75,7 @@ public record NodeFacts(
                 false,
                 Set.of(),
                 CopyFigures.NONE,
+                0,
                 0,
                 0,
                 Optional.empty());
@@ -100,6 +103,7 @@ public record NodeFacts(
                 false,
                 info.histories(),
                 info.copies(),
+                info.clients(),
                 0,
                 0,
                 Optional.empty());
@@ -121,6 +125,21 @@ public record NodeFacts(
         return ReportedVersion.named(version)
                 .filter(known -> known.isAtLeast(7, 0) || known.product() == ReportedVersion.Product.CLUSTERARIUM)
                 .isEmpty();
+    }
+
+    /**
+     * Whether this replica has fewer than half of its master's keys, although it follows. Each key that is still on its way takes at least a byte of the lag. A replica
+     * that was asked later than its master proves nothing, because one command can delete all keys.
+     */
+    public boolean lacksKeysOf(NodeFacts master) {
+        long lag = master.replicationOffset - replicationOffset;
+        boolean isTold = !version.isEmpty() && !obstacles.contains(WriteObstacle.LOADING);
+        return isTold
+                && masterLinkUp
+                && !copying
+                && lag >= 0
+                && master.keys - keys > lag + keys
+                && replicationOffset > 0;
     }
 
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */
@@ -157,6 +176,7 @@ public record NodeFacts(
                 sharesOpenSlots,
                 histories,
                 copies,
+                clients,
                 wantedReplicas,
                 hiddenKeys,
                 repeatedImport);
@@ -194,6 +214,7 @@ public record NodeFacts(
                 shares,
                 histories,
                 copies,
+                clients,
                 wanted,
                 hidden,
                 repeated);

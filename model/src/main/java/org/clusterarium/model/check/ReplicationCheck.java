@@ -64,6 +64,8 @@ public final class ReplicationCheck {
             }
             if (own.refusedWrites() > 0 && !isOfItsOwnFile(own, masters)) {
                 findings.add(new Finding.ReplicaRefusesWrites(replica.id(), master, own.refusedWrites()));
+            } else if (own.lacksKeysOf(known)) {
+                findings.add(new ServerFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
             }
         }
         return findings;

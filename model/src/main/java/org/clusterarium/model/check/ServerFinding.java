@@ -117,6 +117,11 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("ReplicaLacksUsers")
     record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ServerFinding {}
 
+    /** The link of the replica is up, but most keys are missing there. It may have evicted them, or a client has deleted them there. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("ReplicaLacksKeys")
+    record ReplicaLacksKeys(NodeId replica, NodeId master, long keys, long mastersKeys) implements ServerFinding {}
+
     /** A migration has taken the right to write from the users of these masters. That is on purpose, and no client has tried to write lately. */
     @Judgement(area = Area.SERVICE, state = HealthState.MAINTENANCE, remedy = Finding.Remedy.REPAIR)
     @WireName("ReadOnly")

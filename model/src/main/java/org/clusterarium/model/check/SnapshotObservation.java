@@ -114,6 +114,7 @@ public final class SnapshotObservation {
                                 CopyFigures.NONE,
                                 0,
                                 0,
+                                0,
                                 Optional.empty()));
             }
         }

@@ -108,8 +108,11 @@ public final class OperationState {
         return remembered(OperationEvent.Noted.class).toList();
     }
 
-    /** What was checked on the servers and found right, each kind once. */
+    /** What was checked on the servers and found right, each kind once. Empty after a loss, because these checks are true only of a part. */
     public List<Reason> checks() {
+        if (!losses().isEmpty()) {
+            return List.of();
+        }
         return Verification.checks(remembered(OperationEvent.Verified.class)
                 .map(OperationEvent.Verified::result)
                 .toList());
@@ -129,6 +132,16 @@ public final class OperationState {
                 .filter(result -> result.outcome() != Verification.Outcome.PASSED)
                 .map(Verification::what);
         return Stream.concat(doubted, unchecked).distinct().toList();
+    }
+
+    /** What the checks have found missing. No roll-back brings it back. */
+    public List<Reason> losses() {
+        return remembered(OperationEvent.Verified.class)
+                .map(OperationEvent.Verified::result)
+                .filter(result -> result.outcome() == Verification.Outcome.FAILED)
+                .map(Verification::what)
+                .filter(what -> what.what() != PlanObstacle.NOT_CHANGED)
+                .toList();
     }
 
     /** Whether all steps are done, and the servers have shown the result of each. */

@@ -192,10 +192,10 @@ public final class RecoveryAdvisor {
         SlotSet arriving = progress.open().minus(returning);
         noteArrived(arrived.minus(returning), move.target(), from, to);
         if (!returning.isEmpty()) {
-            // clients may leave keys at the target until the source has closed the slots
+            // the list is reversed later, so the source closes first: until then it answers ASK to every key that comes
+            // back
             toComplete.add(new PlanStep.MoveKeys(to, from, returning));
             toComplete.add(new PlanStep.CloseSlots(from, returning));
-            toComplete.add(new PlanStep.MoveKeys(to, from, returning));
         }
         boolean lostMarks = !source.id().equals(move.source()) || !target.id().equals(move.target());
         if (lostMarks
@@ -336,7 +336,10 @@ public final class RecoveryAdvisor {
             return;
         }
         boolean wasBegun = state.status(step.number()) != StepStatus.PENDING;
-        if (wasBegun && (step.step() instanceof PlanStep.AddSlots || step.step() instanceof PlanStep.Meet)) {
+        if (wasBegun
+                && (step.step() instanceof PlanStep.AddSlots
+                        || step.step() instanceof PlanStep.Meet
+                        || step.step() instanceof PlanStep.Configure)) {
             // a part of it may be done, which is taken back with the whole
             done.add(step.step());
         }

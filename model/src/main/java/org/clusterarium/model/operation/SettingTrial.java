@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -15,7 +16,8 @@ import org.clusterarium.model.plan.Reason;
 /** Compares a node with how it was before it got a new value of a configuration option. */
 public final class SettingTrial {
     /** A server that cannot save and therefore refuses writes refuses PING, too. INFO does not tell that. */
-    public static final List<NodeCommand> QUESTIONS = List.of(NodeCommand.of("PING"), NodeCommand.of("INFO"));
+    public static final List<NodeCommand> QUESTIONS =
+            List.of(NodeCommand.of("PING"), NodeCommand.of("CONFIG", "GET", "min-*-to-write"), NodeCommand.of("INFO"));
 
     /** Servers act on some options only in a task that runs once per second. */
     public static final long WATCH_MILLIS = 1_200;
@@ -23,14 +25,16 @@ public final class SettingTrial {
     /** Above this part of its limit, a node evicts keys whatever the option is. */
     private static final double NEARLY_FULL = 0.9;
 
-    private static final Set<WriteObstacle> NOT_FROM_OPTIONS = Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED);
+    /** Clients cause the first two. The last can be left from an earlier attempt, and stops no write. */
+    private static final Set<WriteObstacle> NOT_FROM_OPTIONS =
+            Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED, WriteObstacle.AOF_REWRITE);
 
-    private final boolean answeredPing;
+    private final boolean tookWrites;
     private final NodeReply before;
 
     /** @param replies to {@link #QUESTIONS}, before the change */
     public SettingTrial(List<NodeReply> replies) {
-        answeredPing = replies.getFirst().isOk();
+        tookWrites = takesWrites(replies);
         before = replies.getLast();
     }
 
@@ -51,7 +55,7 @@ public final class SettingTrial {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, rise(now, "evicted_keys")));
         } else if (obstacles.contains(WriteObstacle.CONNECTIONS)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_CONNECTIONS));
-        } else if (!obstacles.isEmpty() || answeredPing && !replies.getFirst().isOk()) {
+        } else if (!obstacles.isEmpty() || tookWrites && !takesWrites(replies)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));
         }
         return rise(now, "connected_slaves") < 0
@@ -59,9 +63,23 @@ public final class SettingTrial {
                 : Optional.empty();
     }
 
+    private static boolean takesWrites(List<NodeReply> replies) {
+        NodeInfo info = NodeInfo.of(InfoReply.of(replies.getLast()));
+        long wanted = replies.get(1).items().stream()
+                .skip(1)
+                .findFirst()
+                .map(value -> ConfigValue.bytes(value.exact()).orElse(0))
+                .orElse(0L);
+        boolean lacksReplicas = info.master() && info.goodReplicas() >= 0 && info.goodReplicas() < wanted;
+        return replies.getFirst().isOk() && !lacksReplicas;
+    }
+
+    /** A replica usually evicts nothing, however full it is. */
     private boolean wasFull() {
         long limit = number(before, "maxmemory");
-        return limit > 0 && number(before, "used_memory") > limit * NEARLY_FULL;
+        return NodeInfo.parse(before.exact()).master()
+                && limit > 0
+                && number(before, "used_memory") > limit * NEARLY_FULL;
     }
 
     private long rise(NodeReply now, String field) {

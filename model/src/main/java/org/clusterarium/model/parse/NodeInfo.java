@@ -29,6 +29,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param goodReplicas replicas that count for {@code min-replicas-to-write}; -1 if none are wanted
  * @param histories ids of the data that it has, or had until its master was replaced ({@code master_replid}, {@code master_replid2})
  * @param copies of all data, from its master or to its replicas
+ * @param clients connected now, without replicas and links of the cluster bus
  */
 public record NodeInfo(
         String version,
@@ -48,7 +49,8 @@ public record NodeInfo(
         Set<WriteObstacle> obstacles,
         int goodReplicas,
         Set<String> histories,
-        CopyFigures copies) {
+        CopyFigures copies,
+        long clients) {
     private static final String NO_HISTORY = "0".repeat(40);
 
     public NodeInfo {
@@ -90,7 +92,8 @@ public record NodeInfo(
                         .flatMap(name -> info.text(name).stream())
                         .filter(id -> !id.equals(NO_HISTORY))
                         .collect(Collectors.toSet()),
-                CopyFigures.of(info));
+                CopyFigures.of(info),
+                info.number("connected_clients").orElse(0));
     }
 
     /** Distance of a replica from its master's offset in bytes, never negative; the two were read at slightly different moments. */
@@ -180,9 +183,11 @@ public record NodeInfo(
      *     ({@code client_output_buffer_limit_disconnections}, since 7.0)
      * @param receivedBytes of the copy that this replica is receiving or loading
      * @param linkDownSeconds for how long this replica has had no link to its master; 0 while it has one, or never had
+     * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none
      */
-    public record CopyFigures(long started, long overflows, long receivedBytes, long linkDownSeconds) {
-        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0);
+    public record CopyFigures(
+            long started, long overflows, long receivedBytes, long linkDownSeconds, long unfilledBacklogBytes) {
+        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0, 0);
 
         static CopyFigures of(InfoReply info) {
             return new CopyFigures(
@@ -190,7 +195,14 @@ public record NodeInfo(
                     info.number("client_output_buffer_limit_disconnections").orElse(0),
                     info.number("master_sync_read_bytes").orElse(0)
                             + info.number("loading_loaded_bytes").orElse(0),
-                    Math.max(0, info.number("master_link_down_since_seconds").orElse(0)));
+                    Math.max(0, info.number("master_link_down_since_seconds").orElse(0)),
+                    info.number("repl_backlog_active").orElse(0) == 0
+                            ? 0
+                            : Math.max(
+                                    0,
+                                    info.number("repl_backlog_size").orElse(0)
+                                            - info.number("repl_backlog_histlen")
+                                                    .orElse(0)));
         }
     }
 }

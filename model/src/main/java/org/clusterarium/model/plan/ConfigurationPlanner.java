@@ -15,7 +15,7 @@ public final class ConfigurationPlanner {
     private ConfigurationPlanner() {}
 
     /**
-     * The fullest master gets the value first, as a trial. The plan has no steps if all nodes have the value already.
+     * The fullest master gets the value first. Each step is a trial. The plan has no steps if all nodes have the value already.
      *
      * @param before the value that each of the nodes has now
      * @throws RefusedException if the option is a secret, which would stand in plans and journals
@@ -27,8 +27,8 @@ public final class ConfigurationPlanner {
                 .filter(node -> !node.getValue().equals(value))
                 .sorted(Map.Entry.comparingByKey(fullestMasterFirst(picture)))
                 .toList();
-        changing.forEach(node -> plan.add(new PlanStep.Configure(
-                node.getKey(), option, value, node.getValue(), true, node.equals(changing.getFirst()))));
+        changing.forEach(
+                node -> plan.add(new PlanStep.Configure(node.getKey(), option, value, node.getValue(), true, true)));
         return plan.build();
     }
 

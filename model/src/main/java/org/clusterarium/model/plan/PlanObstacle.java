@@ -225,6 +225,13 @@ public enum PlanObstacle {
     TRIAL_LOSES_REPLICA("it has lost a replica"),
     CHECK_FOUND_DONE("slots had moved before the operation was resumed, so their keys were not compared"),
     CHECK_WRITES_IN_PAUSE("node {0} accepted writes although it should have paused them. The new master may lack them"),
+    CHECK_EARLIER_LOSS("a roll-back does not bring lost keys back. Before it, {0}"),
+    LOSS_REPEATS(
+            "The move does not go on, because more keys could be lost: {0}. Roll it back or leave it, and remove the cause"),
+    CHECK_TWO_VALUES("keys ({0}) stay on {1}, because {2} has other values for them. cluster check --deep names them"),
+    HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
+    IMPORT_EVICTS(
+            "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
     CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),

@@ -275,7 +275,7 @@ public sealed interface PlanStep {
      *
      * @param before the value that it has now, for the way back
      * @param rewrite whether CONFIG REWRITE then saves it, where the server has a file
-     * @param isTrial whether the node is watched for a moment, and gets its old value back if its health gets worse
+     * @param isTrial whether the node gets its old value back if its health gets worse
      */
     @WireName("Configure")
     record Configure(NodeId node, String parameter, String value, String before, boolean rewrite, boolean isTrial)

@@ -23,7 +23,7 @@ public enum Harm {
     public static Optional<Harm> of(Risk risk, Plan plan, ClusterTopology before) {
         return switch (risk) {
             case Risk.WritesStop stop -> Optional.of(STOP_WRITES);
-            case Risk.WritesNotPaused unpaused -> Optional.of(LOSE_WRITES);
+            case Risk.WritesNotPaused _, Risk.KeysMissing _ -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
             // if a master is dead, any heir is better than none
@@ -34,7 +34,9 @@ public enum Harm {
     }
 
     private static boolean isOfMemory(SettingEffect effect) {
-        return effect == SettingEffect.MEMORY_FULL || effect == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
+        return effect == SettingEffect.MEMORY_FULL
+                || effect == SettingEffect.BACKLOG_FILLS
+                || effect == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
     }
 
     private static boolean hasUsableMaster(NodeId replica, ClusterTopology topology) {

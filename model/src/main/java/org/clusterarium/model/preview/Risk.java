@@ -239,6 +239,16 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record Irreversible(PlanStep step) implements Risk {}
 
+    /** The replica that takes over lacks most keys of its master, although its link is up. */
+    @WireName("KeysMissing")
+    @Rated(Level.HIGH)
+    record KeysMissing(NodeId replica, NodeId master, long keys, long mastersKeys) implements Risk {}
+
+    /** The source cannot read the format of the target, so keys that have moved cannot move back. */
+    @WireName("KeysStay")
+    @Rated(Level.MEDIUM)
+    record KeysStay(NodeId source, NodeId target) implements Risk {}
+
     /**
      * The replica copies all data of its master anew: the master forks, and the replica is of no help meanwhile.
      *

@@ -218,6 +218,7 @@ final class RiskAssessor {
         switch (step) {
             case PlanStep.Failover failover -> assess(failover);
             case PlanStep.ClaimSlots claim -> assess(claim);
+            case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessRoom(failover.master(), failover.replica());
@@ -235,6 +236,15 @@ final class RiskAssessor {
                 assessVersions(replicate.node(), replicate.master());
             }
             default -> {}
+        }
+    }
+
+    /** Keys that have reached a newer server have its format. */
+    private void assess(PlanStep.MoveSlots moved) {
+        String source = picture.factsOf(moved.move().source()).version();
+        String target = picture.factsOf(moved.move().target()).version();
+        if (RdbVersions.excludes(source, target, RdbVersions::takesKeysOf)) {
+            risks.add(new Risk.KeysStay(moved.move().source(), moved.move().target()));
         }
     }
 
@@ -291,6 +301,9 @@ final class RiskAssessor {
         Risk risk = new Risk.Memory(heir, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
         if (own.isTooSmallFor(full) && !risks.contains(risk)) {
             risks.add(risk);
+        }
+        if (picture.topology().follows(heir, master) && own.lacksKeysOf(full)) {
+            risks.add(new Risk.KeysMissing(heir, master, own.keys(), full.keys()));
         }
     }
 

@@ -4,10 +4,14 @@ package org.clusterarium.model.preview;
 public enum SettingEffect {
     /** The program does not know what this option or value does. */
     NOT_EXAMINED(Risk.Level.LOW),
+    /** The node does not answer, and keeps its value. */
+    NOT_REACHED(Risk.Level.MEDIUM),
     /** The master uses more than the limit. It evicts keys, or refuses writes. */
     MEMORY_FULL(Risk.Level.HIGH),
     /** A replica uses more than the limit. It ignores the limit until it is promoted. */
     MEMORY_FULL_AFTER_FAILOVER(Risk.Level.HIGH),
+    /** The replication backlog counts for the limit, and will grow beyond it. */
+    BACKLOG_FILLS(Risk.Level.HIGH),
     /** Less than a tenth of the limit is free. */
     MEMORY_TIGHT(Risk.Level.MEDIUM),
     /** The node may delete keys from now on. */
@@ -22,12 +26,14 @@ public enum SettingEffect {
     PERSISTENCE_ENDS(Risk.Level.MEDIUM),
     /** A wrong login of a replica shows only when it connects again. */
     LOGIN(Risk.Level.MEDIUM),
-    /** The links of the cluster and the replicas alone reach the limit. */
+    /** The present clients, replicas and links of the cluster reach the limit. */
     NO_CONNECTIONS(Risk.Level.HIGH),
     /** The limit of connections falls. */
     FEWER_CONNECTIONS(Risk.Level.MEDIUM),
     /** Only some nodes get the node timeout. */
     TIMEOUTS_DIFFER(Risk.Level.MEDIUM),
+    /** The node timeout is below one second. */
+    TIMEOUT_SHORT(Risk.Level.MEDIUM),
     /** The backlog shrinks, or a server before 7.0 empties it. */
     BACKLOG_LOST(Risk.Level.LOW),
     /** A replica before 7.0 applies the limit to the commands of its master. */
@@ -36,6 +42,8 @@ public enum SettingEffect {
     REPLICATION_BUFFER(Risk.Level.MEDIUM),
     /** The cluster bus does not move with the address. */
     BUS_STAYS(Risk.Level.HIGH),
+    /** The node tells others an address at which it may not listen. */
+    ADDRESS_ANNOUNCED(Risk.Level.HIGH),
     /** Clients, replicas and Sentinels know the old address. */
     ADDRESS_CHANGES(Risk.Level.HIGH);
 

@@ -23,6 +23,9 @@ import org.clusterarium.model.topology.NodeId;
 final class SettingRisks {
     private static final String NO_EVICTION = "noeviction";
 
+    /** A fork for a snapshot can stop a large server for so long. */
+    private static final long USUAL_PAUSE_MILLIS = 1_000;
+
     private final Plan plan;
     private final ClusterPicture picture;
 
@@ -40,6 +43,13 @@ final class SettingRisks {
                         .ifPresent(effect -> nodes.computeIfAbsent(
                                         Map.entry(effect, step.parameter()), first -> new ArrayList<>())
                                 .add(step.node())));
+        List<NodeId> silent = picture.topology().nodes().stream()
+                .filter(node -> node.isMember() && !picture.facts().containsKey(node.id()))
+                .map(ClusterNode::id)
+                .toList();
+        judge.steps()
+                .limit(silent.isEmpty() ? 0 : 1)
+                .forEach(step -> nodes.put(Map.entry(SettingEffect.NOT_REACHED, step.parameter()), silent));
         return nodes.entrySet().stream()
                 .<Risk>map(one ->
                         new Risk.Setting(one.getKey().getKey(), one.getKey().getValue(), one.getValue()))
@@ -69,17 +79,26 @@ final class SettingRisks {
             case "maxmemory" -> ofNumber(value, limit -> memory(node, limit));
             case "maxmemory-policy" -> policy(node, value, step.before());
             case "min-replicas-to-write" -> ofNumber(value, wanted -> replicas(node, wanted));
+            case "replica-ignore-maxmemory" ->
+                when(
+                        value.equals("no")
+                                && !node.isMaster()
+                                && picture.factsOf(node.id()).isFull(),
+                        SettingEffect.MEMORY_FULL);
+            case "cluster-announce-ip",
+                    "cluster-announce-port",
+                    "cluster-announce-tls-port",
+                    "cluster-announce-bus-port",
+                    "replica-announce-ip",
+                    "replica-announce-port" ->
+                when(!value.isEmpty() && !value.equals("0"), SettingEffect.ADDRESS_ANNOUNCED);
             case "appendonly" ->
                 Optional.of(value.equals("yes") ? SettingEffect.AOF_STARTS : SettingEffect.PERSISTENCE_ENDS);
             case "save" -> Optional.of(value.isEmpty() ? SettingEffect.PERSISTENCE_ENDS : SettingEffect.NOT_EXAMINED);
             case "masteruser", "primaryuser" -> Optional.of(SettingEffect.LOGIN);
             case "maxclients" -> ofNumber(value, limit -> connections(node, limit, isLower(step)));
-            case "cluster-node-timeout" ->
-                Optional.of(
-                        steps().count() < picture.topology().memberCount()
-                                ? SettingEffect.TIMEOUTS_DIFFER
-                                : SettingEffect.NOT_EXAMINED);
-            case "repl-backlog-size" -> when(isLower(step) || isBefore7(node), SettingEffect.BACKLOG_LOST);
+            case "cluster-node-timeout" -> ofNumber(value, this::nodeTimeout);
+            case "repl-backlog-size" -> ofNumber(value, size -> backlog(node, size, step));
             case "proto-max-bulk-len" ->
                 Optional.of(
                         isLower(step) && isBefore7(node)
@@ -121,8 +140,20 @@ final class SettingRisks {
             return Optional.empty();
         } else if (facts.usedMemoryBytes() >= limit) {
             return Optional.of(full(node));
+        } else if (facts.usedMemoryBytes() + facts.copies().unfilledBacklogBytes() >= limit) {
+            return Optional.of(SettingEffect.BACKLOG_FILLS);
         }
         return when(facts.usedMemoryBytes() > limit * RiskAssessor.LITTLE_HEADROOM, SettingEffect.MEMORY_TIGHT);
+    }
+
+    private Optional<SettingEffect> backlog(ClusterNode node, long size, PlanStep.Configure step) {
+        NodeFacts facts = picture.factsOf(node.id());
+        long growth = size - ConfigValue.bytes(step.before()).orElse(0);
+        long used = facts.usedMemoryBytes() + facts.copies().unfilledBacklogBytes() + growth;
+        if (growth > 0 && facts.maxMemoryBytes() > 0 && used >= facts.maxMemoryBytes()) {
+            return Optional.of(SettingEffect.BACKLOG_FILLS);
+        }
+        return when(growth < 0 || isBefore7(node), SettingEffect.BACKLOG_LOST);
     }
 
     private static SettingEffect full(ClusterNode node) {
@@ -153,12 +184,18 @@ final class SettingRisks {
         return when(wanted > 0 && wanted >= linked, SettingEffect.NO_SPARE_REPLICA);
     }
 
+    private Optional<SettingEffect> nodeTimeout(long millis) {
+        return steps().count() < picture.topology().memberCount()
+                ? Optional.of(SettingEffect.TIMEOUTS_DIFFER)
+                : when(millis < USUAL_PAUSE_MILLIS, SettingEffect.TIMEOUT_SHORT);
+    }
+
     /** Since Redis 6.0, both links to each other node count. */
     private Optional<SettingEffect> connections(ClusterNode node, long limit, boolean isLower) {
         ClusterTopology topology = picture.topology();
         long own = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)
                 + topology.replicasOf(node.id()).size();
-        return limit <= own + 1
+        return limit <= own + Math.max(1, picture.factsOf(node.id()).clients())
                 ? Optional.of(SettingEffect.NO_CONNECTIONS)
                 : when(isLower, SettingEffect.FEWER_CONNECTIONS);
     }

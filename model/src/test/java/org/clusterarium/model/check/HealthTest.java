@@ -34,7 +34,7 @@ class HealthTest {
             """
             ClientsAlmostFull FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing
-            ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
+            ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost
             MasterWithoutReplica MemoryAlmostFull NoFitReplica NoSentinelMajority NoSentinelQuorum NodeFailed
             NodeSuspected NotKnownToAll OneHost OutOfSentinelsReach RefusesSentinels ReplicaCopies ReplicaLags

@@ -264,7 +264,7 @@ class OperationTest {
                             0, Reason.of(PlanObstacle.SAID, "ERR Target instance replied with error: " + refusal)));
             assertThat(RecoveryAdvisor.advise(failed, views(now)).rollBack().steps())
                     .as(refusal)
-                    .contains(new PlanStep.CloseSlots(id(0), SlotSet.of(new SlotRange(2, 2))))
+                    .startsWith(new PlanStep.CloseSlots(id(0), SlotSet.of(new SlotRange(2, 2))))
                     .noneMatch(PlanStep.MoveSlots.class::isInstance);
         }
     }

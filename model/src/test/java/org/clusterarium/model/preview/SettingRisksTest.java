@@ -38,6 +38,9 @@ class SettingRisksTest {
                                         "redis_version:" + version,
                                         "role:" + (node.isMaster() ? "master" : "slave"),
                                         "master_link_status:up",
+                                        "connected_clients:40",
+                                        "repl_backlog_active:1",
+                                        "repl_backlog_size:" + (1 << 19),
                                         "used_memory:" + (10 << 20),
                                         "maxmemory:" + (maxMemoryMegabytes << 20))),
                                 false)));
@@ -65,6 +68,7 @@ class SettingRisksTest {
         "8.8.0, 0, 0, save, 3600 1, '', PERSISTENCE_ENDS",
         "8.8.0, 0, 3, masteruser, '', ann, LOGIN",
         "8.8.0, 0, 0, maxclients, 10000, 11, NO_CONNECTIONS",
+        "8.8.0, 0, 3, maxclients, 10000, 45, NO_CONNECTIONS",
         "8.8.0, 0, 0, maxclients, 10000, 100, FEWER_CONNECTIONS",
         "8.8.0, 0, 0, maxclients, 10000, 20000,",
         "8.8.0, 0, 0, cluster-node-timeout, 15000, 1000, TIMEOUTS_DIFFER",
@@ -74,6 +78,11 @@ class SettingRisksTest {
         "6.2.6, 0, 0, client-output-buffer-limit, slave 0 0 0, replica 1kb 0 0, REPLICATION_BUFFER",
         "8.8.0, 0, 0, port, 6379, 6380, BUS_STAYS",
         "8.8.0, 0, 0, bind, 10.0.0.1, 10.0.0.9, BUS_STAYS",
+        "8.8.0, 0, 0, cluster-announce-port, 0, 6380, ADDRESS_ANNOUNCED",
+        "8.8.0, 0, 0, cluster-announce-port, 6380, 0,",
+        "8.8.0, 3, 3, replica-ignore-maxmemory, yes, no, MEMORY_FULL",
+        "8.8.0, 0, 0, maxmemory, 0, 10500kb, BACKLOG_FILLS",
+        "8.8.0, 20, 0, repl-backlog-size, 1048576, 100mb, BACKLOG_FILLS",
         "8.8.0, 0, 0, hz, 10, 100, NOT_EXAMINED"
     })
     void aValueIsJudgedAgainstTheStateOfItsNode(
@@ -107,6 +116,19 @@ class SettingRisksTest {
                 .containsExactly(RiskCheck.REQUIRED_REPLICAS, RiskCheck.SETTINGS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"15, true", "5000, false"})
+    void aNodeTimeoutForAllNodesIsExamined(String millis, boolean isShort) {
+        ClusterPicture picture = picture("8.8.0", 0);
+        TreeMap<NodeId, String> before = new TreeMap<>();
+        CLUSTER.nodes().forEach(node -> before.put(node.id(), "15000"));
+        Plan plan = ConfigurationPlanner.plan(picture, "cluster-node-timeout", millis, before);
+
+        assertThat(RiskAssessor.assess(plan, picture, CLUSTER).risks())
+                .map(risk -> ((Risk.Setting) risk).effect())
+                .isEqualTo(isShort ? List.of(SettingEffect.TIMEOUT_SHORT) : List.of());
+    }
+
     @Test
     void aValueGoesToAMasterFirst() {
         Plan plan = ConfigurationPlanner.plan(
@@ -114,7 +136,7 @@ class SettingRisksTest {
 
         assertThat(plan.steps())
                 .map(step -> ((PlanStep.Configure) step).isTrial())
-                .containsExactly(true, false, false);
+                .containsExactly(true, true, true);
         assertThat(CLUSTER.node(((PlanStep.Configure) plan.steps().getFirst()).node())
                         .orElseThrow()
                         .isMaster())

@@ -48,6 +48,8 @@ final class DisturbedCluster implements AutoCloseable {
     private final Story story;
     private final Optional<Upgrade> upgrade;
     private final Path folder;
+    /** Options that accept the findings which the setting itself causes. */
+    private final String accepted;
     /** Within which an operation is disturbed; follows what it takes. */
     private long spanNanos;
 
@@ -63,6 +65,8 @@ final class DisturbedCluster implements AutoCloseable {
             throws IOException {
         Kind kind = kinds.getFirst();
         this.upgrade = upgrade;
+        this.accepted = "--accept MasterWithoutReplica --accept FewMasters"
+                + (kinds.size() > 1 ? " --accept ReplicaTooOld" : "");
         this.seed = seed;
         this.databases = databases;
         this.story = story;
@@ -177,8 +181,7 @@ final class DisturbedCluster implements AutoCloseable {
         String seedNode = owner();
         int[] looks = {0};
         Await.until("check finds nothing wrong", PATIENCE_SECONDS, () -> {
-            Outcome check = program.run(
-                    "cluster", "check", seedNode, "--accept", "MasterWithoutReplica", "--accept", "FewMasters");
+            Outcome check = program.run(("cluster check " + seedNode + " " + accepted).split(" "));
             if (check.code() != 0 && looks[0]++ % 4 == 2) {
                 story.add("check", check);
                 story.add("fix", program.run("cluster", "fix", seedNode, "--yes", "--delete-differing-copies"));

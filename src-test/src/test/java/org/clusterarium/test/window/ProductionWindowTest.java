@@ -134,6 +134,10 @@ class ProductionWindowTest {
         press("key-sure");
         window.node("key-undo");
         assertThat(server.cli("EXISTS", "board")).isEqualTo("0");
+        // with the mouse, because the box of the question once stayed above this button
+        window.click("key-undo");
+        window.awaitText("key-question", "Restore board");
+        press("key-decline");
 
         press("page-column-close");
         window.onFx(() -> window.window().language().set(Locale.SIMPLIFIED_CHINESE));

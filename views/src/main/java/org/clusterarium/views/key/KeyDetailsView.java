@@ -41,8 +41,11 @@ public final class KeyDetailsView extends VBox {
         setId("key-details");
         getStyleClass().add("page-column-content");
         Parts.style(this, KeyDetailsView.class, "Key.css");
-        form.managedProperty().bind(Bindings.isNotEmpty(form.getChildren()));
-        question.managedProperty().bind(Bindings.isNotEmpty(question.getChildren()));
+        for (VBox part : List.of(form, question)) {
+            // an empty box keeps its last size, and would take the clicks of what is there now
+            part.visibleProperty().bind(Bindings.isNotEmpty(part.getChildren()));
+            part.managedProperty().bind(part.visibleProperty());
+        }
         updates = Subscription.combine(
                 viewModel.shown().subscribe(this::show),
                 viewModel.pending().subscribe(this::ask),

@@ -100,6 +100,7 @@ public final class Evidence {
             case ServerFinding.HostnamesMissing f -> f.nodes();
             case ServerFinding.ClientsAlmostFull f -> List.of(f.node());
             case ServerFinding.ReplicaMissing f -> List.of();
+            case ServerFinding.ReplicaLacksKeys f -> List.of(f.replica(), f.master());
             case ServerFinding.ReplicaTooSmall f -> List.of(f.replica(), f.master());
             case ServerFinding.ReplicaTooOld f -> List.of(f.replica(), f.master());
         };

@@ -295,6 +295,8 @@ public final class FindingWords {
                 of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), client(f.node()), f.task());
             case ServerFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
             case ServerFinding.ReplicaMissing f -> of(f.address());
+            case ServerFinding.ReplicaLacksKeys f ->
+                of(node(f.replica()), node(f.master()), quantities.count(f.keys()), quantities.count(f.mastersKeys()));
             case ServerFinding.ReplicaTooSmall f ->
                 of(
                         node(f.replica()),

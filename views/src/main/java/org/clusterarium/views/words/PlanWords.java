@@ -164,6 +164,8 @@ public final class PlanWords {
             case Risk.Lag(var replica, var master, var bytes, var waits) ->
                 of(replica, master, quantities.bytes(bytes));
             case Risk.NoVotes(var replica) -> of(replica);
+            case Risk.KeysStay(var source, var target) -> of(source, target);
+            case Risk.KeysMissing(var replica, var master, var keys, var all) -> of(replica, master, keys, all);
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);

@@ -77,6 +77,11 @@ public final class Preflight {
                                     .toList())
                     .requireEmpty();
         }
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.ImportKeys keys && !options.accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
+                ImportRoom.require(servers.gateway(), keys, now);
+            }
+        }
         Set<NodeId> narrow = context.capabilities().targetsThatMayFill(plan);
         if (!narrow.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
             MoveRisks.requireRoom(context, narrow);

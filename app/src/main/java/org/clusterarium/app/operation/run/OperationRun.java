@@ -34,6 +34,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
@@ -117,20 +118,18 @@ public final class OperationRun implements AutoCloseable {
         JournalFile journal = JournalFile.reopen(path);
         try {
             OperationState state = JournalFile.read(path).state();
-            for (OperationStep step : state.steps(StepStatus.BEGUN)) {
-                if (step.move().isPresent()) {
-                    // names and numbers of its keys ended with the process
-                    OperationEvent doubt = new OperationEvent.Verified(
-                            step.number(), Verification.unverified(PlanObstacle.CHECK_INTERRUPTED));
-                    journal.owe(doubt, System.currentTimeMillis());
-                    state = state.after(doubt);
-                }
-            }
-            if (!state.steps(StepStatus.BEGUN).isEmpty()) {
+            OperationRun run = new OperationRun(
+                    context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+            List<OperationStep> begun = state.steps(StepStatus.BEGUN);
+            // names and numbers of their keys ended with the process
+            begun.stream()
+                    .filter(step -> step.move().isPresent())
+                    .forEach(step -> run.doubt(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
+            if (!begun.isEmpty()) {
                 journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
-                state = state.after(new OperationEvent.Interrupted());
+                run.state = run.state.after(new OperationEvent.Interrupted());
             }
-            return new OperationRun(context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+            return run;
         } catch (IOException | RuntimeException e) {
             journal.close();
             throw e;
@@ -222,6 +221,9 @@ public final class OperationRun implements AutoCloseable {
                 .filter(StepAdvice::isOpen)
                 .map(StepAdvice::resumeAs)
                 .toList();
+        if (!state.losses().isEmpty() && steps.stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
+            throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
+        }
         ClusterTopology now = MergedView.of(views);
         Plan plan = state.operation().plan();
         StepContext next = new StepContext(
@@ -259,12 +261,21 @@ public final class OperationRun implements AutoCloseable {
                 pace,
                 ofWayBack);
         try {
+            state.losses().forEach(loss -> back.doubt(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
             cancel();
             return back;
         } catch (IOException | RuntimeException e) {
             back.close();
             throw e;
         }
+    }
+
+    /** It goes to the disk with the next event. */
+    private void doubt(int step, Reason why) {
+        OperationEvent doubt =
+                new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
+        journal.owe(doubt, System.currentTimeMillis());
+        state = state.after(doubt);
     }
 
     /** How a runner is set going. */

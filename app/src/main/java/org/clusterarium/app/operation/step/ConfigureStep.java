@@ -6,9 +6,11 @@ import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.operation.SettingTrial;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -34,10 +36,17 @@ final class ConfigureStep extends NodeStep {
             askInTurn(
                     step.node(),
                     SettingTrial.QUESTIONS,
-                    before -> set(step.value(), () -> watch(new SettingTrial(before), 0)));
+                    before -> set(
+                            step.value(),
+                            () -> watch(new SettingTrial(before), isFirst() ? 0 : SettingTrial.WATCH_MILLIS)));
         } else {
             set(step.value(), this::save);
         }
+    }
+
+    /** Only the first node is watched for a while. One look at each other node keeps a large cluster quick. */
+    private boolean isFirst() {
+        return context().plan().steps().getFirst().equals(step);
     }
 
     private void set(String value, Runnable then) {
@@ -107,11 +116,20 @@ final class ConfigureStep extends NodeStep {
             complete();
             return;
         }
-        ask(step.node(), ServerRole.REMEMBER, reply -> {
-            saved = List.of(Verification.passed(
-                    reply.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE, 1L));
-            complete();
+        ask(step.node(), INFO, reply -> {
+            // CONFIG REWRITE would also save an appendonly that has no file yet
+            if (NodeInfo.of(InfoReply.of(reply)).obstacles().contains(WriteObstacle.AOF_REWRITE)) {
+                end(false);
+            } else {
+                ask(step.node(), ServerRole.REMEMBER, written -> end(written.isOk()));
+            }
         });
+    }
+
+    private void end(boolean isSaved) {
+        saved = List.of(
+                Verification.passed(isSaved ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE, 1L));
+        complete();
     }
 
     @Override

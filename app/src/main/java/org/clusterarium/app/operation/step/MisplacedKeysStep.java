@@ -14,6 +14,8 @@ import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.LeavingKeys;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
@@ -34,6 +36,7 @@ abstract class MisplacedKeysStep extends NodeStep {
     /** Keys of the slot under way that stay on the node. */
     private final Set<ByteBuffer> staying = new HashSet<>();
 
+    private long stayed;
     private long lastProgress;
     private final LeavingKeys leaving = new LeavingKeys();
     private List<byte[]> listed = List.of();
@@ -157,7 +160,15 @@ abstract class MisplacedKeysStep extends NodeStep {
 
     /** The key is left where it is. */
     final void stays(byte[] key) {
-        staying.add(ByteBuffer.wrap(key));
+        stayed += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
+    }
+
+    /** A repair names such keys itself. In a roll-back, a client may have written the key anew before the old one was back. */
+    @Override
+    public List<Verification> verifications() {
+        return stayed > 0 && context().plan().kind() == PlanKind.UNDO
+                ? List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, stayed, node, owner))
+                : List.of();
     }
 
     /** Something has gone well; patience begins anew. */

@@ -61,7 +61,8 @@ final class MoveKeysStep extends MisplacedKeysStep {
             NodeReply reply = replies.getFirst();
             switch (MigrateCommand.Outcome.of(reply)) {
                 case KEY_EXISTS -> compare(keys);
-                case REFUSED -> fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(reply)));
+                case REFUSED, RELEASED ->
+                    fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(reply)));
                 case TIMED_OUT -> {
                     size = size.afterTimeout();
                     again(why(PlanObstacle.MOVE_TOO_SLOW));
