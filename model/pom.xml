@@ -36,6 +36,9 @@
                 <include>org/clusterarium/model/parse/ConfigValue.java</include>
                 <include>org/clusterarium/model/keyspace/KeyType.java</include>
                 <include>org/clusterarium/model/keyspace/ValueSize.java</include>
+                <include>org/clusterarium/model/deployment/SecretLabels.java</include>
+                <include>org/clusterarium/model/text/KeyName.java</include>
+                <include>org/clusterarium/model/text/QuotedWords.java</include>
                 <include>org/clusterarium/model/text/Failures.java</include>
                 <include>org/clusterarium/model/text/WireName.java</include>
               </includes>

@@ -132,23 +132,14 @@ public final class ServerCapabilities {
                         .toList()),
                 relays.keySet(),
                 PeerPorts.of(ports));
-        List<NodeId> targets = routes.stream().map(Way::target).distinct().toList();
-        TargetReplicas replicas = new TargetReplicas(context.gateway(), now, targets);
-        targets.stream()
-                .filter(target -> asked.known(target).contains("MIGRATESLOTS"))
-                .forEach(target -> asked.unreadable.put(
-                        target,
-                        replicas.predateSlotMigration(target)
-                                ? SlotSet.ALL
-                                : failedImports(context.gateway(), addresses.addressOf(target))));
-        steps.forEach(step -> asked.requireWay(context, step, addresses, now));
-        routes.forEach(asked::requireKeys);
-        // a repair or a roll-back must be able to close slots. An old replica must not prevent that
+        TargetReplicas replicas = new TargetReplicas(
+                context.gateway(), now, routes.stream().map(Way::target).toList());
         routes.stream()
-                .filter(way -> plan.kind() != PlanKind.FIX
-                        && plan.kind() != PlanKind.UNDO
-                        && asked.of(way.source()).keys() > 0)
-                .forEach(way -> replicas.requireFormat(way.source(), asked.format(way.source()), way.target()));
+                .map(Way::target)
+                .distinct()
+                .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
+        steps.forEach(step -> asked.requireWay(context, step, addresses, now));
+        routes.forEach(way -> asked.requireKeys(way, plan.kind(), replicas));
         copies.forEach(asked::requireDatabases);
         copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
         relays.entrySet()
@@ -157,6 +148,16 @@ public final class ServerCapabilities {
                                 now.node(way.getKey().source()),
                                 asked.of(way.getKey().source())));
         return asked;
+    }
+
+    private void noteUnreadable(ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
+        if (known(target).contains("MIGRATESLOTS")) {
+            unreadable.put(
+                    target,
+                    replicas.predateSlotMigration(target)
+                            ? SlotSet.ALL
+                            : failedImports(gateway, addresses.addressOf(target)));
+        }
     }
 
     /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */
@@ -278,7 +279,7 @@ public final class ServerCapabilities {
         return said.getOrDefault(node, ServerFeatures.SILENT);
     }
 
-    private void requireKeys(Way way) {
+    private void requireKeys(Way way, PlanKind kind, TargetReplicas replicas) {
         ServerFeatures source = of(way.source());
         ServerFeatures target = of(way.target());
         if (target.tells() && source.filled() > target.databases()) {
@@ -286,6 +287,10 @@ public final class ServerCapabilities {
         }
         if (source.keys() > 0) {
             requireFormat(PlanObstacle.KEYS_TOO_NEW, way, RdbVersions::takesKeysOf);
+            // a repair or a roll-back must be able to close slots. An old replica must not prevent that
+            if (kind != PlanKind.FIX && kind != PlanKind.UNDO) {
+                replicas.requireFormat(way.source(), source.format(), way.target());
+            }
         }
     }
 

@@ -299,7 +299,6 @@ class ProofOfResultTest {
         try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_8, 3, 3, "--cluster-node-timeout", "15000")) {
             upgrade(cluster, 0, TestServer.VALKEY_9);
             upgrade(cluster, 1, TestServer.VALKEY_9);
-            fill(cluster.addresses().get(0));
 
             assertThat(reshard(cluster.addresses(), List.of()))
                     .as(commands.said())

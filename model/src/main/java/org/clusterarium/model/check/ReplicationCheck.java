@@ -154,7 +154,7 @@ public final class ReplicationCheck {
         return findings;
     }
 
-    /** A replica goes on copying whatever answers at the old address of its master. */
+    /** A replica goes on copying any server that answers at the old address of its master. */
     public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
         NodeFacts facts = observation.facts().get(replica);
         return master.has(NodeFlag.NOADDR)

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Notices a node that answers OK to commands that take keys away, and keeps the keys. Whoever lists keys until none is left would never end there. */
+/** Notices a node that answers OK to commands that take keys away, and keeps the keys. A step that lists keys until none is left would never end there. */
 public final class LeavingKeys {
     /** Other databases may have a key of the same name. */
     private static final int MAX_RETURNS = 1_000;

@@ -225,7 +225,7 @@ public final class RecoveryAdvisor {
         }
     }
 
-    /** Whether a server has refused keys, for whatever reason. Then what is half moved cannot be completed before it goes back. */
+    /** Whether a server has refused keys. Then what is half moved cannot be completed before it goes back. */
     private boolean takesNoKeys(OperationStep step) {
         return state.reason(step.number())
                 .filter(reason -> switch (Remedy.of(reason)) {

@@ -22,7 +22,7 @@ public final class SettingTrial {
     /** Servers act on some options only in a task that runs once per second. */
     public static final long WATCH_MILLIS = 1_200;
 
-    /** Above this part of its limit, a node evicts keys whatever the option is. */
+    /** Above this part of its limit, a node evicts keys with any value of the option. */
     private static final double NEARLY_FULL = 0.9;
 
     /** Clients cause the first two. The last can be left from an earlier attempt, and stops no write. */

@@ -55,8 +55,9 @@ public record PlanPreview(
 
     /** The checks that have examined the plan, or those that lacked facts. */
     public List<RiskCheck> checks(boolean hadFacts) {
-        return checks.keySet().stream()
-                .filter(check -> checks.get(check).equals(hadFacts))
+        return checks.entrySet().stream()
+                .filter(check -> check.getValue() == hadFacts)
+                .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }

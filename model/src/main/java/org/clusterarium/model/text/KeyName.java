@@ -52,7 +52,7 @@ public final class KeyName {
         }
         try {
             List<byte[]> words = QuotedWords.bytes(name);
-            return words.size() == 1 ? Optional.of(words.getFirst()) : Optional.empty();
+            return words.size() == 1 ? Optional.of(words.get(0)) : Optional.empty();
         } catch (IllegalArgumentException plain) {
             return Optional.empty();
         }
