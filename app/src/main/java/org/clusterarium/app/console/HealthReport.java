@@ -152,8 +152,7 @@ final class HealthReport {
         return switch (state) {
             case OUTAGE -> "[ERR] ";
             case UNKNOWN, AT_RISK -> "[WARNING] ";
-            case MAINTENANCE -> "[OK] ";
-            case HEALTHY -> "[NOTE] ";
+            case MAINTENANCE, HEALTHY -> "[NOTE] ";
         };
     }
 

@@ -56,20 +56,8 @@ public record ServerFeatures(
             KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 
     /** A server that moves slots by itself sends large values as these commands. A target that has renamed one of them drops the keys. */
-    private static final NodeCommand COPY_COMMANDS = NodeCommand.of(
-            "COMMAND",
-            "INFO",
-            "SET",
-            "RPUSH",
-            "SADD",
-            "ZADD",
-            "HMSET",
-            "HPEXPIREAT",
-            "XADD",
-            "XSETID",
-            "XGROUP",
-            "XCLAIM",
-            "PEXPIREAT");
+    private static final List<String> COPY_COMMANDS = List.of(
+            "SET", "RPUSH", "SADD", "ZADD", "HMSET", "HPEXPIREAT", "XADD", "XSETID", "XGROUP", "XCLAIM", "PEXPIREAT");
 
     /** To be sent together; {@link #of} takes the replies. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
@@ -82,7 +70,10 @@ public record ServerFeatures(
                             NodeCommand.of("INFO", "commandstats"),
                             LIBRARIES,
                             KeyFormat.QUESTION,
-                            COPY_COMMANDS),
+                            NodeCommand.of(
+                                    "COMMAND",
+                                    Stream.concat(Stream.of("INFO"), COPY_COMMANDS.stream())
+                                            .toArray(String[]::new))),
                     WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
             .toList();
 
@@ -107,11 +98,11 @@ public record ServerFeatures(
                                 .isPresent()
                 || used.text("cmdstat_msetex").isPresent()
                         && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
-        boolean lacksCommands = replies.get(8).items().stream()
-                .anyMatch(command -> command.items().isEmpty());
         return new ServerFeatures(
                 KeyFormat.of(info, replies.get(7)),
-                mixes || loses || lacksCommands ? Set.of() : MasterProbes.slotMoveCommands(replies.get(0)),
+                mixes || loses || lacksCopyCommand(replies.get(8))
+                        ? Set.of()
+                        : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
                 databases,
                 filled,
@@ -126,6 +117,12 @@ public record ServerFeatures(
                 WriteCheck.refusals(
                         NodeFacts.of(NodeInfo.of(info), false),
                         ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
+    }
+
+    private static boolean lacksCopyCommand(NodeReply described) {
+        return described.items().size() == COPY_COMMANDS.size()
+                && described.items().stream()
+                        .anyMatch(command -> command.items().isEmpty());
     }
 
     Optional<ReportedVersion> version() {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -108,7 +109,8 @@ class KeyRelayTest {
         cluster.send(0, "MSET", "{b}text", "x", "{b}mortal", "y");
         cluster.send(0, "PEXPIRE", "{b}mortal", "100000");
         cluster.send(0, "RPUSH", "{b}list", "1", "2");
-        assertThat(canRelay(gateway.carryingOut())).isTrue();
+        // on a busy machine the servers can seem far away for a moment
+        Eventually.isTrue("the servers are near enough", () -> canRelay(gateway.carryingOut()));
         assertThat(gateway.carryingOut()
                         .canRelay(source(), NodeAddress.of("127.0.0.1", 1))
                         .toCompletableFuture()

@@ -18,6 +18,9 @@ import org.clusterarium.model.topology.SlotSet;
  * A task goes on by one state each time that somebody asks for it.
  */
 public final class MigratingCluster implements AutoCloseable {
+    private static final List<String> COPY_COMMANDS = List.of(
+            "SET", "RPUSH", "SADD", "ZADD", "HMSET", "HPEXPIREAT", "XADD", "XSETID", "XGROUP", "XCLAIM", "PEXPIREAT");
+
     /** Whose commands they know. */
     public enum Kind {
         /** CLUSTER MIGRATION, sent to the destination. */
@@ -148,7 +151,7 @@ public final class MigratingCluster implements AutoCloseable {
 
         private Object known(String name) {
             String ours = kind == Kind.REDIS ? "cluster|migration" : "cluster|migrateslots";
-            return name.equals(ours) ? List.of(name, -4, List.of(), 0, 0, 0) : null;
+            return name.equals(ours) || COPY_COMMANDS.contains(name) ? List.of(name, -4, List.of(), 0, 0, 0) : null;
         }
 
         private String info() {

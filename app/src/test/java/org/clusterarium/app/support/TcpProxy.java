@@ -86,6 +86,10 @@ public final class TcpProxy implements AutoCloseable {
                 sockets.add(client);
                 SocketChannel server = SocketChannel.open(target);
                 sockets.add(server);
+                if (!listener.isOpen()) {
+                    // close() has missed these two
+                    close();
+                }
                 Thread.ofVirtual().start(() -> copy(client, server, true));
                 Thread.ofVirtual().start(() -> copy(server, client, false));
             } catch (IOException closed) {
@@ -98,13 +102,18 @@ public final class TcpProxy implements AutoCloseable {
         try (from;
                 to) {
             ByteBuffer buffer = ByteBuffer.allocate(8192);
+            // a word can begin in one read and end in the next
+            String text = "";
             while (from.read(buffer) >= 0) {
                 buffer.flip();
                 if (record) {
                     synchronized (sent) {
                         sent.write(buffer.array(), 0, buffer.limit());
                     }
-                    heard(new String(buffer.array(), 0, buffer.limit(), StandardCharsets.ISO_8859_1));
+                    int begun = Math.min(text.length(), Math.max(0, awaited.length() - 1));
+                    text = text.substring(text.length() - begun)
+                            + new String(buffer.array(), 0, buffer.limit(), StandardCharsets.ISO_8859_1);
+                    heard(text);
                 }
                 while (buffer.hasRemaining()) {
                     to.write(buffer);

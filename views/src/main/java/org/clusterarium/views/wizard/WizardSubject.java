@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -20,8 +21,10 @@ import org.clusterarium.views.words.NodeNames;
  *
  * @param names of its nodes, as elsewhere in the window
  * @param shards by which the window colours its nodes
+ * @param lab that runs its nodes; empty for real servers
  */
-public record WizardSubject(ClusterSurvey survey, NodeNames names, ShardNumbering shards, Operations operations) {
+public record WizardSubject(
+        ClusterSurvey survey, NodeNames names, ShardNumbering shards, Operations operations, Optional<Lab> lab) {
     public ClusterPicture picture() {
         return survey.picture();
     }

@@ -28,6 +28,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.AwaitedLook;
@@ -146,7 +147,12 @@ public final class WizardViewModel {
 
     private void show(WizardRequest current, ClusterSurvey survey, Operations operations) {
         look.set(SurveyState.READY);
-        current.looked(new WizardSubject(survey, NodeNames.of(moment.snapshot().get()), moment.shards(), operations));
+        current.looked(new WizardSubject(
+                survey,
+                NodeNames.of(moment.snapshot().get()),
+                moment.shards(),
+                operations,
+                moment.deployment().get().flatMap(Deployment::lab)));
     }
 
     private void onChoice() {

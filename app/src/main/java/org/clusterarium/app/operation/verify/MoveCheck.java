@@ -149,10 +149,17 @@ public final class MoveCheck {
         }));
         RefusedCommands counters = refusals;
         if (counters != null && mayHaveKeys()) {
-            results.add(ServerReader.attempt(
-                    () -> counters.check().orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
+            results.add(ServerReader.attempt(() -> counters.check()
+                    .filter(any -> isComplete || hasBegunAtTarget())
+                    .orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
         }
         return results;
+    }
+
+    /** Valkey gives a migration up if its target refuses a command. The source then keeps all keys, so that refusal is no loss. */
+    private boolean hasBegunAtTarget() {
+        ClusterNode target = reader.itself(move.target());
+        return !move.slots().and(target.slots().plus(target.markedSlots())).isEmpty();
     }
 
     private Verification compareKeys(SlotSet arrived) {

@@ -2,7 +2,9 @@ package org.clusterarium.views.wizard.catalog;
 
 import java.util.List;
 import javafx.beans.binding.BooleanExpression;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.RadioButton;
@@ -92,8 +94,7 @@ public final class WizardForms {
 
     private void addNode(AddNodeViewModel request) {
         if (isFirstPage) {
-            form.text("address", request.address());
-            form.sentence("explain.address");
+            addNodeSource(request);
             return;
         }
         form.choice("role", request.roles(), request.role());
@@ -101,6 +102,21 @@ public final class WizardForms {
         form.whenever("rebalance", request.role().map(AddNodeViewModel.Role.MASTER::equals));
         form.node("master", request.master());
         form.whenever("master", request.role().map(AddNodeViewModel.Role.REPLICA_OF_CHOSEN::equals));
+    }
+
+    private void addNodeSource(AddNodeViewModel request) {
+        form.choice("source", List.of(AddNodeViewModel.Source.values()), request.source());
+        form.whenever("source", request.hosts().map(hosts -> !hosts.isEmpty()));
+        ComboBox<String> host = form.add("host", new ComboBox<>());
+        host.setMaxWidth(Double.MAX_VALUE);
+        request.hosts().subscribe(names -> host.getItems().setAll(names));
+        host.valueProperty().bindBidirectional(request.host());
+        form.text("address", request.address());
+        ObservableValue<Boolean> isOwn = request.source().map(AddNodeViewModel.Source.OWN_SERVER::equals);
+        form.whenever("host", isOwn.map(own -> !own));
+        form.whenever("address", isOwn);
+        form.sentence("explain.host", isOwn.map(own -> !own));
+        form.sentence("explain.address", isOwn);
     }
 
     private void removeNode(RemoveNodeViewModel request) {

@@ -48,6 +48,10 @@ public final class RemoveNodeViewModel extends WizardRequest {
     protected void fill(WizardSubject looked) {
         boolean hasBus = looked.picture().topology().has(Capability.BUS);
         resettable.set(hasBus);
+        if (node.value().get() == null && looked.lab().isPresent()) {
+            // the lab has started the node, so it also ends it
+            shutdown.set(true);
+        }
         node.offer(looked.nodes(any -> hasBus || !any.isMaster()));
     }
 

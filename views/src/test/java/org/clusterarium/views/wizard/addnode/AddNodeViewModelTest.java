@@ -23,6 +23,7 @@ class AddNodeViewModelTest {
     void aNodeThatAnswersIsAddedAsTheReplicaThatIsNeededMost() {
         bench.operations().offering(NEWCOMER);
         AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
+        request.source().set(AddNodeViewModel.Source.OWN_SERVER);
         request.address().set("10.0.0.9:7009");
         bench.frame().next();
         assertThat(bench.frame().page().get()).isEqualTo(1);
@@ -40,8 +41,22 @@ class AddNodeViewModelTest {
     }
 
     @Test
+    void aLabProposesAJavaNodeAndTellsWhyItCannotStartOne() {
+        AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
+        assertThat(request.source().get()).isEqualTo(AddNodeViewModel.Source.JAVA_NODE);
+        assertThat(request.hosts().get())
+                .contains("host01", "host03")
+                .startsWith(request.host().get());
+
+        bench.frame().next();
+
+        assertThat(bench.problem()).isEqualTo("host: This lab starts no further nodes");
+    }
+
+    @Test
     void anAddressWhereNobodyAnswersIsToldBesideTheFieldAndThePageStays() {
         AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
+        request.source().set(AddNodeViewModel.Source.OWN_SERVER);
         bench.frame().next();
         assertThat(bench.problem()).isEqualTo("address: Enter an address: host:port");
         request.address().set("10.0.0.9:70090");

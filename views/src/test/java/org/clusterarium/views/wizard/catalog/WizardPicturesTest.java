@@ -118,6 +118,7 @@ class WizardPicturesTest {
         };
         only.accept("add-node", () -> {
             AddNodeViewModel add = (AddNodeViewModel) request;
+            add.source().set(AddNodeViewModel.Source.OWN_SERVER);
             add.address().set("127.0.0.14:6381");
             bench.frame().next();
             add.role().set(AddNodeViewModel.Role.MASTER);

@@ -20,7 +20,7 @@ class RemoveNodeViewModelTest {
         RemoveNodeViewModel request = bench.open(
                 make(WizardKind.REMOVE_NODE, Optional.of(SampleDeployment.HOST02_6381), RemoveNodeViewModel.class));
         assertThat(request.node().chosen().orElseThrow().id()).isEqualTo(SampleDeployment.HOST02_6381);
-        request.shutdown().set(true);
+        assertThat(request.shutdown().get()).as("a lab ends its own node").isTrue();
         assertThat(bench.plan().kind()).isEqualTo(PlanKind.REMOVE_NODE);
         assertThat(bench.plan().moves())
                 .hasSize(2)
