@@ -173,8 +173,14 @@ final class ConnectedWindow implements AutoCloseable {
 
     /** Waits until a visible control with this id is in the window. */
     Node node(String id) {
-        Await.until("#" + id + " is in the window", PATIENCE_SECONDS, () -> isShown(id), this::evidence);
-        return get(() -> lookup(id).orElseThrow());
+        // the control may be replaced right after it was seen, so the one that was seen counts
+        AtomicReference<Optional<Node>> seen = new AtomicReference<>(Optional.empty());
+        Await.until(
+                "#" + id + " is in the window",
+                PATIENCE_SECONDS,
+                () -> seen.updateAndGet(none -> get(() -> lookup(id))).isPresent(),
+                this::evidence);
+        return seen.get().orElseThrow();
     }
 
     boolean isShown(String id) {
