@@ -40,7 +40,8 @@ final class Links implements AutoCloseable {
     /** The system takes so much without waiting for the server. */
     private static final int BUFFERED_BYTES = 8 << 10;
 
-    private static final int KEYS_PER_SCAN = 500;
+    /** Clients of the source wait while it serves one page. With 500, their p99 rose by half. */
+    private static final int KEYS_PER_SCAN = 200;
 
     private final Side side;
     private final String purpose;
