@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.LogLevel;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,13 +31,7 @@ class EmbeddedNodeTest {
 
     @BeforeEach
     void chooseFreePort() throws IOException {
-        port = freePort();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
+        port = FreePorts.next(1);
     }
 
     @AfterEach
@@ -137,11 +132,11 @@ class EmbeddedNodeTest {
     void aSecondNodeOnTheSameClusterFileIsRefused() throws Exception {
         ConfigStore config = config(port);
         config.set(Directives.CLUSTER_ENABLED, true);
-        config.set(Directives.CLUSTER_PORT, (long) freePort());
+        config.set(Directives.CLUSTER_PORT, (long) FreePorts.next(1));
         start(config);
-        ConfigStore second = config(freePort());
+        ConfigStore second = config(FreePorts.next(1));
         second.set(Directives.CLUSTER_ENABLED, true);
-        second.set(Directives.CLUSTER_PORT, (long) freePort());
+        second.set(Directives.CLUSTER_PORT, (long) FreePorts.next(1));
         assertThatThrownBy(() -> EmbeddedNode.start(second, NodeTap.NONE))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("nodes.conf is already used by a different Redis Cluster node");
@@ -152,7 +147,7 @@ class EmbeddedNodeTest {
         Path file = Files.writeString(folder.resolve("nodes.conf"), "this is no node\n");
         ConfigStore config = config(port);
         config.set(Directives.CLUSTER_ENABLED, true);
-        config.set(Directives.CLUSTER_PORT, (long) freePort());
+        config.set(Directives.CLUSTER_PORT, (long) FreePorts.next(1));
         assertThatThrownBy(() -> EmbeddedNode.start(config, NodeTap.NONE))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("corrupted cluster config file");
@@ -281,7 +276,7 @@ class EmbeddedNodeTest {
     void aReplicaCopiesFollowsAndIsPromoted() throws Exception {
         start(config(port));
         Path second = Files.createDirectory(folder.resolve("replica"));
-        int replicaPort = freePort();
+        int replicaPort = FreePorts.next(1);
         ConfigStore config = config(replicaPort);
         config.set(Directives.DIR, second.toString());
         start(config);

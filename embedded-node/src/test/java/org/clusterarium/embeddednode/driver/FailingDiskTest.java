@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.driver.Main.ProgramArguments;
 import org.clusterarium.embeddednode.node.ServerKind;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,9 @@ class FailingDiskTest {
     private EmbeddedNode node;
 
     @BeforeEach
-    void needsAFullDevice() throws IOException {
+    void needsAFullDevice() {
         assumeTrue(Files.isWritable(FULL), "no /dev/full on this machine: a full disk was not tried");
-        try (ServerSocket probe = new ServerSocket(0)) {
-            port = probe.getLocalPort();
-        }
+        port = FreePorts.next(1);
     }
 
     @AfterEach
@@ -230,9 +228,7 @@ class FailingDiskTest {
     void aNodeThatCannotWriteItsClusterConfigurationEndsAndTheFileStaysAsItWas() throws Exception {
         ConfigStore config = config();
         config.set(Directives.CLUSTER_ENABLED, true);
-        try (ServerSocket probe = new ServerSocket(0)) {
-            config.set(Directives.CLUSTER_PORT, (long) probe.getLocalPort());
-        }
+        config.set(Directives.CLUSTER_PORT, (long) FreePorts.next(1));
         start(config);
         Path file = folder.resolve("nodes.conf");
         String before;

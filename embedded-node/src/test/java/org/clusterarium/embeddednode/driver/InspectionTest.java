@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.embeddednode.driver.ReloadTest.await;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.RandomKeyspace;
 import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,17 +35,12 @@ class InspectionTest {
     private RealServer real;
     private int port;
 
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
-    }
-
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         Path files = Files.createDirectory(folder.resolve("real"));
-        real = RealServer.startProgram(TestServer.REDIS_7.server(), freePort(), files, "--enable-debug-command", "yes");
-        port = freePort();
+        real = RealServer.startProgram(
+                TestServer.REDIS_7.server(), FreePorts.next(1), files, "--enable-debug-command", "yes");
+        port = FreePorts.next(1);
         ConfigStore config = new ConfigStore();
         config.set(Directives.PORT, (long) port);
         config.set(Directives.DIR, folder.toString());

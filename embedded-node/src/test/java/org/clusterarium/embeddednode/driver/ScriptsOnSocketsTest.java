@@ -5,7 +5,6 @@ import static org.clusterarium.embeddednode.driver.ReloadTest.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,16 +28,8 @@ class ScriptsOnSocketsTest {
     @TempDir
     Path folder;
 
-    private final int port = freePort();
+    private final int port = FreePorts.next(1);
     private EmbeddedNode node;
-
-    private static int freePort() {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     private RespSocket start(Consumer<ConfigStore> settings) throws Exception {
         ConfigStore config = new ConfigStore();
@@ -134,7 +126,7 @@ class ScriptsOnSocketsTest {
     @Test
     void aRealReplicaGetsLibrariesAndEffectsAndGivesThemBack(@TempDir Path realFolder) throws Exception {
         assumeTrue(RealServer.isInstalled(), "redis-server is not installed");
-        int realPort = freePort();
+        int realPort = FreePorts.next(1);
         try (RespSocket client = start(config -> {});
                 RealServer real = RealServer.start(realPort, realFolder, "--repl-diskless-sync-delay", "0")) {
             client.call("FUNCTION", "LOAD", LIBRARY);

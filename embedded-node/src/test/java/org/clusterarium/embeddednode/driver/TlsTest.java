@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.embeddednode.driver.ReloadTest.await;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.clusterarium.embeddednode.data.rdb.RealServer;
 import org.clusterarium.embeddednode.driver.Main.ProgramArguments;
 import org.clusterarium.embeddednode.node.ServerKind;
 import org.clusterarium.testservers.Certificates;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,8 +33,8 @@ class TlsTest {
     @TempDir
     Path folder;
 
-    private final int port = freePort();
-    private final int tlsPort = freePort();
+    private final int port = FreePorts.next(1);
+    private final int tlsPort = FreePorts.next(1);
     private final List<String> log = new CopyOnWriteArrayList<>();
     private EmbeddedNode node;
 
@@ -48,14 +48,6 @@ class TlsTest {
     void stop() {
         if (node != null) {
             node.kill();
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -130,10 +122,10 @@ class TlsTest {
     void aRealServerSharesBusReplicationAndMigrate() throws Exception {
         String cluster =
                 "--cluster-enabled yes --tls-cluster yes --tls-replication yes --repl-diskless-sync-delay 0 --cluster-port ";
-        int realPort = freePort();
-        int realTlsPort = freePort();
-        int realBusPort = freePort();
-        start(cluster + freePort());
+        int realPort = FreePorts.next(1);
+        int realTlsPort = FreePorts.next(1);
+        int realBusPort = FreePorts.next(1);
+        start(cluster + FreePorts.next(1));
         Path files = Files.createDirectory(folder.resolve("real"));
         String[] options = (options(realTlsPort) + " " + cluster + realBusPort).split(" ");
         try (RealServer real = RealServer.start(realPort, files, options);

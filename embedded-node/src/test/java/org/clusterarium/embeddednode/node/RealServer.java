@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
+import org.clusterarium.testservers.FreePorts;
 
 /** A redis-server of this machine without files, to compare replies with. */
 final class RealServer implements AutoCloseable {
@@ -78,10 +78,7 @@ final class RealServer implements AutoCloseable {
     }
 
     private static RealServer start(Program program) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next(1);
         Path folder = Files.createTempDirectory("real-server");
         Process process = new ProcessBuilder(program.command(folder, port))
                 .redirectErrorStream(true)

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.FreePorts;
 import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.FreePorts;
 
 /**
  * Hundreds of redis-server processes that know each other from their nodes.conf, one replica for each master. They look after their own affairs once

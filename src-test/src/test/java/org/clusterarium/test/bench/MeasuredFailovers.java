@@ -12,9 +12,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.FreePorts;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.FreePorts;
 
 /** Kills masters of a cluster of real servers, one after the other, and measures when it is agreed that they failed, and when their slots take writes again. */
 final class MeasuredFailovers implements AutoCloseable {

@@ -6,7 +6,6 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import org.clusterarium.embeddednode.driver.NodeStartException;
 import org.clusterarium.embeddednode.driver.NodeTap;
 import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +62,7 @@ class NodeMemoryBenchmark {
     }
 
     private EmbeddedNode start() throws IOException, NodeStartException {
-        return start(freePort(), true);
+        return start(FreePorts.next(1), true);
     }
 
     private EmbeddedNode start(int port, boolean clustered) throws IOException, NodeStartException {
@@ -71,17 +71,6 @@ class NodeMemoryBenchmark {
         config.set(Directives.DIR, Files.createTempDirectory(folder, "node").toString());
         config.set(Directives.CLUSTER_ENABLED, clustered);
         return EmbeddedNode.start(config, NodeTap.NONE);
-    }
-
-    /** A port whose bus port is a port too. */
-    private static int freePort() throws IOException {
-        while (true) {
-            try (ServerSocket probe = new ServerSocket(0)) {
-                if (probe.getLocalPort() < 50_000) {
-                    return probe.getLocalPort();
-                }
-            }
-        }
     }
 
     private void compare(String what, String key, String value, int port) throws IOException, NodeStartException {
@@ -101,7 +90,7 @@ class NodeMemoryBenchmark {
     }
 
     private long oursGrows(String key, String value) throws IOException, NodeStartException {
-        int port = freePort();
+        int port = FreePorts.next(1);
         EmbeddedNode node = start(port, false);
         try {
             long before = usedHeap();

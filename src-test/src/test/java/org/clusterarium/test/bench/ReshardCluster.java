@@ -15,9 +15,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.FreePorts;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.FreePorts;
 
 /** Six redis-servers, three of them masters with small keys, without persistence. */
 final class ReshardCluster implements AutoCloseable {

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.FreePorts;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.FreePorts;
 
 /** Compares every key of a cluster, on its master and on its replica, with the same keys written to one redis-server. */
 final class Verification implements AutoCloseable {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.clusterarium.testservers.FreePorts;
 
 /**
  * How tests start the Java node: the jar as it is delivered, on the machine's default java. Tests start hundreds, which live for seconds: each reads

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.Needed;
 
 /** Nodes of both kinds as processes, administrated with Debian's redis-cli only. */

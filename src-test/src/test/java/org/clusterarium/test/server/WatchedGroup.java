@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.testservers.FreePorts;
 
 /**
  * Hosts 1, 2 and 3 with a real server and a real Sentinel each: the server of host 1 is the master. Every host has a loopback address of its own.

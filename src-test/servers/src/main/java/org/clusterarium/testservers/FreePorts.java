@@ -1,4 +1,4 @@
-package org.clusterarium.test.server;
+package org.clusterarium.testservers;
 
 import java.io.IOException;
 import java.net.InetAddress;
