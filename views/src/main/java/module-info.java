@@ -33,6 +33,7 @@ module org.clusterarium.views {
     exports org.clusterarium.views.page;
     exports org.clusterarium.views.plan;
     exports org.clusterarium.views.report;
+    exports org.clusterarium.views.scene;
     exports org.clusterarium.views.sentinel;
     exports org.clusterarium.views.shell;
     exports org.clusterarium.views.slotmap;

@@ -15,7 +15,29 @@ public final class WordPlaces {
             return new Box(x - width / 2, y - height / 2, width, height);
         }
 
-        private double overlap(Box other) {
+        public double right() {
+            return left + width;
+        }
+
+        public double bottom() {
+            return top + height;
+        }
+
+        public double middleX() {
+            return left + width / 2;
+        }
+
+        public double middleY() {
+            return top + height / 2;
+        }
+
+        /** Whether a point is inside it, or on its edge. */
+        public boolean contains(double x, double y) {
+            return x >= left && x <= right() && y >= top && y <= bottom();
+        }
+
+        /** The area that two boxes share. */
+        public double overlap(Box other) {
             double across = Math.min(left + width, other.left + other.width) - Math.max(left, other.left);
             double down = Math.min(top + height, other.top + other.height) - Math.max(top, other.top);
             return across > 0 && down > 0 ? across * down : 0;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -103,6 +104,21 @@ public final class HealthViewModel {
 
     ReadOnlyObjectProperty<Seen> seen() {
         return seen.getReadOnlyProperty();
+    }
+
+    /** The findings of the moment, also those that the user has accepted. */
+    public List<Finding> findings() {
+        return seen.get().diagnosis().map(Diagnosis::findings).orElse(List.of());
+    }
+
+    /** The shortest {@code cluster-node-timeout} that the latest close look found, in milliseconds; empty before the first one. */
+    public OptionalLong nodeTimeoutMillis() {
+        return judge.latest().stream()
+                .flatMap(look -> look.survey().observation().configuration().values().stream())
+                .map(settings -> settings.getOrDefault("cluster-node-timeout", ""))
+                .filter(value -> value.matches("[0-9]{1,9}"))
+                .mapToLong(Long::parseLong)
+                .min();
     }
 
     /** Whether no server answers. */

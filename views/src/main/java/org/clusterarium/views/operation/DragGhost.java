@@ -9,6 +9,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
@@ -23,6 +24,8 @@ import org.clusterarium.views.words.NodeNames;
  */
 public final class DragGhost extends Pane {
     private static final double BESIDE = 14;
+    /** In pixels. */
+    private static final double LEFT_BEHIND = 80;
 
     private final DragViewModel model;
     private final MomentViewModel moment;
@@ -54,7 +57,8 @@ public final class DragGhost extends Pane {
         root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::move);
         root.addEventFilter(MouseEvent.MOUSE_PRESSED, this::move);
         // the target is known from the moves before: the drag ends here, even if another view gets the release
-        root.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> model.drop());
+        root.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> drop());
+        root.addEventFilter(MouseEvent.MOUSE_MOVED, this::leave);
         root.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && model.drag().get().isPresent()) {
                 model.cancel();
@@ -63,7 +67,23 @@ public final class DragGhost extends Pane {
         });
     }
 
+    /** A drop that does nothing leaves its reason at the pointer. */
+    private void drop() {
+        boolean isRefused = model.drag().get().filter(now -> !now.fits()).isPresent();
+        model.drop();
+        ghost.setVisible(isRefused);
+    }
+
+    private void leave(MouseEvent event) {
+        if (ghost.isVisible()
+                && Math.hypot(event.getSceneX() - ghost.getLayoutX(), event.getSceneY() - ghost.getLayoutY())
+                        > LEFT_BEHIND) {
+            ghost.setVisible(false);
+        }
+    }
+
     private void move(MouseEvent event) {
+        ghost.setVisible(model.drag().get().isPresent());
         double x = event.getSceneX() + BESIDE;
         double y = event.getSceneY() + BESIDE;
         ghost.relocate(
@@ -87,15 +107,12 @@ public final class DragGhost extends Pane {
     private String words(Drag drag) {
         NodeNames names = NodeNames.of(moment.snapshot().get());
         Optional<String> target = drag.target().filter(id -> drag.fits()).map(names::of);
-        return switch (drag.dragged()) {
-            case DragContent.Slots slots -> {
-                int size = slots.slots().size();
-                yield target.map(name -> messages.get("drag.slots.to", size, name, size))
-                        .orElseGet(() -> messages.get("drag.slots", size, size));
-            }
-            case DragContent.Node node ->
-                target.map(name -> messages.get("drag.node.to", names.of(node.id()), name))
-                        .orElseGet(() -> messages.get("drag.node", names.of(node.id())));
-        };
+        if (drag.dragged() instanceof DragContent.Node node) {
+            return target.map(name -> messages.get("drag.node.to", names.of(node.id()), name))
+                    .orElseGet(() -> messages.get("drag.node", names.of(node.id())));
+        }
+        int size = model.slotsOf(drag).map(SlotSet::size).orElse(0);
+        return target.map(name -> messages.get("drag.slots.to", size, name, size))
+                .orElseGet(() -> messages.get("drag.slots", size, size));
     }
 }

@@ -45,6 +45,12 @@ final class CanvasViews {
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
+        model.setPlanned(() -> window.staged()
+                .staged()
+                .get()
+                .map(staged -> staged.plan().moves())
+                .orElse(List.of()));
+        model.setChecks(window.health()::findings, window.health()::nodeTimeoutMillis);
         topology = new TopologyView(model, language);
         BeliefsView beliefs = new BeliefsView(new BeliefsViewModel(window.moment(), window.selection()), language);
         centre = new CentrePages(

@@ -115,6 +115,7 @@ final class PictureView extends StackPane {
         offerExports(timelineView);
         timelineView.addTool(window.travel().field());
         enableMoves(views, menu, hostsModel, language);
+        topology.setLab(lab);
         Messages futureTexts = Messages.of(FuturesView.class, "Futures", language);
         futures = new FuturesViewModel(window.moment(), window.deployments(), window.compared(), futureTexts);
         timeline.setNotes(futures::partings);
@@ -323,7 +324,7 @@ final class PictureView extends StackPane {
     }
 
     boolean isByShard() {
-        return topology.isByShard();
+        return !topology.isMoving();
     }
 
     void draw() {

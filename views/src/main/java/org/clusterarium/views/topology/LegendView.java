@@ -1,54 +1,71 @@
 package org.clusterarium.views.topology;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import javafx.collections.SetChangeListener;
-import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import org.clusterarium.views.control.TabStops;
+import javafx.scene.layout.VBox;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.words.Messages;
 
-/** The legend of the bus messages, which is also their filter: one toggle per kind. */
-final class LegendView extends HBox {
+/** The legend of the messages, which is also their filter: one toggle for each kind. It opens over the picture. */
+final class LegendView extends VBox {
+    private static final long RATE_STEP_MICROS = 1_000_000;
+
+    private final TopologyViewModel viewModel;
+    private final Messages messages;
     private final Map<MessageKind, ToggleButton> toggles = new EnumMap<>(MessageKind.class);
+    private final Label rate = Parts.paragraph("", "muted", "legend-rate");
+    private long ratedMicros = -1;
 
     LegendView(TopologyViewModel viewModel, Messages messages) {
+        this.viewModel = viewModel;
+        this.messages = messages;
         getStyleClass().add("legend");
-        setMinWidth(USE_PREF_SIZE);
-        TabStops.join(this);
+        setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         for (MessageKind kind : MessageKind.values()) {
-            ToggleButton toggle = toggle(kind, messages);
-            toggle.setSelected(!viewModel.hidden().contains(kind));
-            toggle.setOnAction(event -> viewModel.toggle(kind));
+            ToggleButton toggle = toggle(kind);
             toggles.put(kind, toggle);
             getChildren().add(toggle);
         }
-        viewModel.hidden().addListener((SetChangeListener<MessageKind>) change -> toggles.forEach(
-                (kind, toggle) -> toggle.setSelected(!viewModel.hidden().contains(kind))));
+        getChildren().add(rate);
     }
 
-    private static ToggleButton toggle(MessageKind kind, Messages messages) {
+    private ToggleButton toggle(MessageKind kind) {
         Region mark = new Region();
-        mark.getStyleClass().addAll("legend-mark", kind.styleClass());
-        ToggleButton toggle = new ToggleButton(messages.get("legend." + kind.name()), mark);
+        mark.getStyleClass().add(kind.isGossip() ? "legend-dot" : "legend-mark");
+        mark.setStyle("-fx-background-color: " + kind.colour().cssName() + ";");
+        ToggleButton toggle = new ToggleButton(messages.get("legend." + kind), mark);
         toggle.getStyleClass().add("legend-toggle");
         toggle.setId("legend-" + kind.styleClass());
         toggle.setMnemonicParsing(false);
-        toggle.setMinWidth(USE_PREF_SIZE);
-        toggle.setTooltip(new Tooltip(messages.get("legend.hint", messages.get("legend." + kind.name() + ".tooltip"))));
+        toggle.setMaxWidth(Double.MAX_VALUE);
+        toggle.setTooltip(new Tooltip(messages.get("legend.hint")));
+        toggle.setSelected(!viewModel.hidden().contains(kind));
+        toggle.setOnAction(event -> viewModel.toggle(kind));
         return toggle;
     }
 
-    /** Leaves out the words, which the tooltips repeat, where there is no room for them. */
-    void setTerse(boolean terse) {
-        getStyleClass().remove("terse");
-        if (terse) {
-            getStyleClass().add("terse");
+    /** Called once per frame while it is open. */
+    void refresh() {
+        boolean onBus = viewModel.moment().snapshot().get().topology().has(Capability.BUS);
+        toggles.forEach((kind, toggle) -> Parts.show(toggle, kind.isSent(onBus)));
+        long until = Math.floorDiv(viewModel.moment().timeMicros().get(), RATE_STEP_MICROS) * RATE_STEP_MICROS;
+        if (until != ratedMicros) {
+            ratedMicros = until;
+            List<TraceEvent.BusTraffic> sent = viewModel
+                    .moment()
+                    .timeline()
+                    .map(past -> past.traffic(until - RATE_STEP_MICROS, until))
+                    .orElse(List.of());
+            boolean isEstimated = sent.stream().anyMatch(message -> message.evidence() == TraceEvent.Evidence.INFERRED);
+            rate.setText(messages.get(!onBus ? "rate.sentinels" : isEstimated ? "rate.inferred" : "rate", sent.size()));
         }
-        toggles.values()
-                .forEach(toggle -> toggle.setContentDisplay(terse ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT));
     }
 }

@@ -1,14 +1,13 @@
 package org.clusterarium.views.topology;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.trace.BusContent;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
+import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -16,11 +15,6 @@ import org.clusterarium.views.words.Quantities;
 
 /** What the timeline knows of a message that the user clicks. Needs no toolkit. */
 final class MessageWords {
-    /** In pixels at 100 %: messages are small, and they move. */
-    private static final double NEAR = 16;
-    /** A message with words is about as wide as this on each side. */
-    private static final double NEAR_WORDS = 90;
-
     private static final int MOST_LISTED = 5;
 
     private final Messages texts;
@@ -32,35 +26,26 @@ final class MessageWords {
         quantities = new Quantities(texts.locale());
     }
 
-    /** Of the nearest message; empty if none is near. */
-    Optional<String> at(TopologyFrame frame, Timeline timeline, double x, double y) {
-        TopologyLayout layout = frame.layout();
-        TopologyLinks links = new TopologyLinks(layout);
-        ToDoubleFunction<Particle> distance =
-                one -> Optional.ofNullable(layout.nodes().get(one.from()))
-                        .flatMap(from -> Optional.ofNullable(layout.nodes().get(one.to()))
-                                .map(to -> links.lane(from, to)))
-                        .map(lane -> Math.hypot(lane.xAt(one.progress()) - x, lane.yAt(one.progress()) - y))
-                        .orElse(Double.MAX_VALUE);
-        double near = frame.telling() == TopologyFrame.Telling.STEP ? NEAR_WORDS : NEAR;
-        return frame.particles().stream()
-                .filter(one -> distance.applyAsDouble(one) <= near * layout.zoom())
-                .min(Comparator.comparingDouble(distance))
-                .flatMap(one -> timeline.traffic(one.sentMicros(), one.sentMicros() + 1).stream()
-                        .filter(sent -> sent.from().equals(one.from())
-                                && sent.to().equals(one.to())
-                                && MessageKind.of(sent.type()) == one.kind())
-                        .findFirst()
-                        .map(sent -> tell(sent, one, NodeNames.of(timeline.snapshotAt(frame.timeMicros())))));
+    /** A few lines. Messages of Sentinels are concluded from their events, so only their kind is known. */
+    String tell(Particle message, Timeline timeline) {
+        NodeNames names = NodeNames.of(timeline.snapshotAt(message.sentMicros()));
+        return timeline.traffic(message.sentMicros(), message.sentMicros() + 1).stream()
+                .filter(sent -> sent.from().equals(message.from())
+                        && sent.to().equals(message.to())
+                        && MessageKind.of(sent.type()) == message.kind())
+                .findFirst()
+                .map(sent -> tell(sent, message, names))
+                .orElseGet(() -> texts.get(
+                                "step.message",
+                                texts.get("legend." + message.kind()),
+                                names.of(message.from()),
+                                names.of(message.to()))
+                        + "\n" + texts.get("rate.sentinels"));
     }
 
     /** One line for the message of a single step. */
     String step(Particle message, NodeNames names) {
-        String way = texts.get(
-                "step.message",
-                texts.get("legend." + message.kind().name()),
-                names.of(message.from()),
-                names.of(message.to()));
+        String way = texts.get("step.message", message.kind().name(), names.of(message.from()), names.of(message.to()));
         return message.content()
                 .map(content -> texts.get("step.epoch", way, Long.toString(content.currentEpoch())))
                 .orElse(way);
@@ -69,7 +54,7 @@ final class MessageWords {
     private String tell(BusTraffic sent, Particle drawn, NodeNames names) {
         List<String> lines = new ArrayList<>();
         lines.add(texts.get("step.message", sent.type().name(), names.of(sent.from()), names.of(sent.to())));
-        lines.add(texts.get("legend." + drawn.kind().name() + ".tooltip"));
+        lines.add(texts.get("legend." + drawn.kind()));
         sent.content().ifPresent(content -> lines.addAll(fields(content, sent, names)));
         lines.add(drawn.inferred() ? texts.get("message.inferred") : fate(sent));
         return String.join("\n", lines);

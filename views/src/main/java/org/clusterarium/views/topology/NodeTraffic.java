@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
+import org.clusterarium.views.scene.ParticlePositions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,155 +1,186 @@
 package org.clusterarium.views.topology;
 
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.geometry.Point2D;
-import javafx.geometry.Side;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
-import javafx.scene.input.ContextMenuEvent;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
-import org.clusterarium.model.topology.Capability;
+import javafx.scene.layout.VBox;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.CanvasStack;
-import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
-import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.Switch;
+import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
-import org.clusterarium.views.words.Quantities;
 
-/** The topology: hosts as racks, nodes in them, replication and bus messages between them; the legend filters the messages. */
-public final class TopologyView extends StackPane implements FrameView {
-    private static final double TERSE_BELOW = 830;
-    /** In a narrower panel the legend would push title and buttons out. */
-    private static final double LEGEND_FROM = 400;
-
+/** The live picture: slot bar, ribbons, hosts, replication and messages. It paints a {@link LiveScene}, and the user works in it. */
+public final class TopologyView extends VBox implements FrameView {
     private final TopologyViewModel viewModel;
     private final Messages messages;
-    private final Quantities quantities;
     private final FrameTimer frameTimer = new FrameTimer();
     private final CanvasStack canvas = new CanvasStack(2);
-    private final TopologyCanvas painter;
-    private final Panel panel;
-    private final FittingLabel rate = new FittingLabel("muted", "small", "rate");
-    private final Label empty = new Label();
+    private final SceneCanvas painter = new SceneCanvas(canvas);
+    private final PictureHeader header;
     private final LegendView legend;
-    private final Button grouping = new Button();
-    private final Tooltip tooltip = new Tooltip();
-    private final Tooltip rateHelp = new Tooltip();
-    /** The whole name of a host whose title is cut. */
-    private final Tooltip hostHelp = new Tooltip("");
-
-    private Consumer<NodeId> onOpen = id -> {};
-    private Function<NodeId, Optional<ContextMenu>> nodeMenu = id -> Optional.empty();
-    private Function<String, Optional<ContextMenu>> hostMenu = name -> Optional.empty();
-    private Optional<ContextMenu> openMenu = Optional.empty();
-    private Optional<NodeId> pressed = Optional.empty();
-    private TopologyFrame frame;
-    private TopologyLayout described;
-    private Optional<NodeId> describedNode = Optional.empty();
-    private TrafficRate rateShown = new TrafficRate(-1, -1, false);
+    private final HostSwitches switches;
+    private final PicturePointer pointer;
+    private final StackPane stage;
+    private final Label empty;
+    private Optional<DragViewModel> drag = Optional.empty();
+    private Optional<LabControl> lab = Optional.empty();
+    private Consumer<Optional<String>> onAddNode = host -> {};
+    private Point2D dragged = Point2D.ZERO;
+    private LiveScene scene;
+    private Motion motion;
 
     public TopologyView(TopologyViewModel viewModel, Locale locale) {
         this.viewModel = viewModel;
         messages = Messages.of(TopologyView.class, "Topology", locale);
-        quantities = new Quantities(locale);
-        painter = new TopologyCanvas(canvas, messages);
+        scene = viewModel.scene(viewport());
+        motion = new Motion(scene, 0);
+        pointer = new PicturePointer(viewModel, canvas, messages, () -> scene, () -> motion);
+        switches = new HostSwitches(messages, this::press);
         legend = new LegendView(viewModel, messages);
-        frame = viewModel.frame(1, 1, 1);
-        described = frame.layout();
-        empty.setText(messages.get("empty"));
-        empty.getStyleClass().add("muted");
-        Tooltip.install(rate, rateHelp);
-        panel = new Panel(messages.get("title"), new StackPane(canvas, empty));
-        panel.addAfterTitle(legend);
-        grouping.setId("topology-grouping");
-        grouping.setMinWidth(USE_PREF_SIZE);
-        grouping.setOnAction(event -> viewModel.byHost().set(!viewModel.byHost().get()));
-        panel.addAtEnd(rate, grouping);
-        getChildren().add(panel);
-        getStylesheets()
-                .add(Objects.requireNonNull(TopologyView.class.getResource("Topology.css"))
-                        .toExternalForm());
+        ToggleButton opener = new ToggleButton(messages.get("legend"));
+        opener.setId("picture-legend");
+        opener.getStyleClass().add("compact");
+        opener.setMinWidth(USE_PREF_SIZE);
+        opener.selectedProperty().subscribe(isOpen -> Parts.show(legend, isOpen));
+        header = new PictureHeader(viewModel, messages, opener);
+        empty = Parts.label(messages.get("empty"), "muted");
+        stage = new StackPane(canvas, switches, empty, legend);
+        stage.setMinSize(0, 0);
+        StackPane.setAlignment(legend, Pos.TOP_RIGHT);
+        VBox.setVgrow(stage, Priority.ALWAYS);
+        setId("picture");
+        getStyleClass().addAll("panel", "picture");
+        getChildren().setAll(header, stage);
+        Parts.style(this, TopologyView.class, "Topology.css");
         setMinSize(200, 120);
-        listen();
     }
 
-    /** For a class: without title and legend, and with words beside the messages that decide something. */
+    /** For a class: without the buttons that change the view. */
     public void setPresented(boolean presented) {
-        panel.showHeader(!presented);
-        viewModel.presented().set(presented);
+        header.showTools(!presented);
     }
 
-    /** Whether the last picture was by shard: it has no moving messages. */
-    public boolean isByShard() {
-        return !frame.layout().shards().isEmpty();
+    /** Whether anything moved in the last frame. */
+    public boolean isMoving() {
+        return !motion.sprites().isEmpty() || scene.isSwinging();
     }
 
-    /** Puts controls at the far end of the title row. */
+    /** Puts controls at the far end of the row above the picture. */
     public void addAtEnd(Node... nodes) {
-        panel.addAtEnd(nodes);
+        header.addAtEnd(nodes);
     }
 
     /** Called with a node that was double-clicked, or entered with the keyboard. */
     public void setOnOpen(Consumer<NodeId> action) {
-        onOpen = action;
+        pointer.setOnOpen(action);
     }
 
     /** The context menu of a node, made anew each time it is asked for. */
     public void setNodeMenu(Function<NodeId, Optional<ContextMenu>> menu) {
-        nodeMenu = menu;
+        pointer.setNodeMenu(menu);
     }
 
     /** The context menu of a host by its name, made anew each time it is asked for. */
     public void setHostMenu(Function<String, Optional<ContextMenu>> menu) {
-        hostMenu = menu;
+        pointer.setHostMenu(menu);
     }
 
-    /** Lets nodes be dragged onto masters, and slots onto nodes. */
-    public void setDrag(DragViewModel drag) {
-        // a quick hand is off the node by the time that its move is recognised as a drag
-        canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> pressed = nodeAt(event));
-        canvas.setOnDragDetected(event -> pressed.ifPresent(node -> {
-            canvas.startFullDrag();
-            drag.begin(new DragContent.Node(node));
-            event.consume();
-        }));
-        canvas.addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {
-            drag.over(nodeAt(event));
-            viewModel.hovered().set(drag.drag().get().flatMap(DragViewModel.Drag::target));
+    /** Gives the hosts their buttons. */
+    public void setLab(LabControl control) {
+        lab = Optional.of(control);
+    }
+
+    /** Called with the name of the host that shall get a node; with none for a new host. */
+    public void setOnAddNode(Consumer<Optional<String>> action) {
+        onAddNode = action;
+    }
+
+    /** Lets slots and replicas be dragged onto masters, from the picture and from other views. */
+    public void setDrag(DragViewModel model) {
+        drag = Optional.of(model);
+        PictureGestures gestures = new PictureGestures(viewModel.selection(), model);
+        canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> {
+            Point2D at = follow(event);
+            gestures.press(scene, at.getX(), at.getY(), event.isShiftDown());
         });
-        canvas.addEventHandler(MouseDragEvent.MOUSE_DRAG_EXITED, event -> {
-            drag.over(Optional.empty());
-            viewModel.hovered().set(Optional.empty());
+        canvas.setOnMouseDragged(event -> {
+            Point2D at = follow(event);
+            if (event.isPrimaryButtonDown()) {
+                gestures.move(scene, at.getX(), at.getY());
+                markTarget(model);
+            }
         });
+        stage.addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {
+            Point2D at = follow(event);
+            model.over(scene.targetAt(at.getX(), at.getY()));
+            markTarget(model);
+        });
+        stage.addEventHandler(MouseDragEvent.MOUSE_DRAG_EXITED, event -> {
+            model.over(Optional.empty());
+            markTarget(model);
+        });
+    }
+
+    private Point2D follow(MouseEvent event) {
+        dragged = new Point2D(pointer.inScene(event.getX()), pointer.inScene(event.getY()));
+        return dragged;
+    }
+
+    private void markTarget(DragViewModel model) {
+        viewModel.hovered().set(model.drag().get().flatMap(DragViewModel.Drag::target));
+    }
+
+    private void press(Switch pressed, Button button) {
+        switch (pressed.kind()) {
+            case MENU -> pointer.showMenu(pressed.host(), button);
+            case ADD_NODE -> onAddNode.accept(Optional.of(pressed.host()));
+            case ADD_HOST -> onAddNode.accept(Optional.empty());
+            case KILL, BOOT, CUT, CONNECT ->
+                lab.ifPresent(control -> pressed.fault().ifPresent(control::inject));
+        }
     }
 
     /** Where a node is drawn now, on the screen, to point at it; empty if it is not. */
     public Optional<Point2D> placeOf(NodeId node) {
-        return Optional.ofNullable(frame.layout().nodes().get(node))
-                .map(shape -> canvas.localToScreen(shape.x(), shape.y()));
+        return pointer.placeOf(node);
     }
 
-    private Optional<NodeId> nodeAt(MouseEvent event) {
-        return frame.layout()
-                .nodeAt(event.getX(), event.getY())
-                .map(shape -> shape.node().id());
+    /** Where a slot is in the bar now, on the screen; empty without a bar. */
+    public Optional<Point2D> placeOf(int slot) {
+        return scene.bar()
+                .map(bar -> pointer.onScreen(
+                        (bar.x(slot) + bar.x(slot + 1)) / 2, bar.box().middleY()));
+    }
+
+    /** The scene of the last frame. */
+    public LiveScene scene() {
+        return scene;
+    }
+
+    /** What moved in the last frame. */
+    public Motion motion() {
+        return motion;
     }
 
     @Override
@@ -157,185 +188,56 @@ public final class TopologyView extends StackPane implements FrameView {
         return frameTimer;
     }
 
+    private Viewport viewport() {
+        double zoom = canvas.palette().zoom();
+        return new Viewport(
+                canvas.canvasWidth() / zoom,
+                canvas.canvasHeight() / zoom,
+                messages.locale(),
+                painter.ruler(),
+                lab.isPresent());
+    }
+
     @Override
     public void renderFrame() {
         long start = System.nanoTime();
-        frame = viewModel.frame(
-                canvas.canvasWidth(), canvas.canvasHeight(), canvas.palette().zoom());
-        painter.draw(frame, viewModel);
-        empty.setVisible(frame.layout().nodes().isEmpty());
-        showHeader();
-        if (frame.layout() != described || !viewModel.selection().node().get().equals(describedNode)) {
+        LiveScene before = scene;
+        scene = viewModel.scene(viewport());
+        motion = viewModel.motion(message -> new MessageWords(messages)
+                .step(message, NodeNames.of(viewModel.moment().snapshot().get())));
+        drag.ifPresent(model -> model.drag()
+                .get()
+                .ifPresent(now -> model.slotsOf(now)
+                        .ifPresent(slots -> motion.addDrag(
+                                slots, now.target().filter(any -> now.fits()), dragged.getX(), dragged.getY()))));
+        painter.show(scene, motion);
+        switches.show(
+                scene.switches(),
+                canvas.palette().zoom(),
+                lab.filter(control -> control.obstacle().isEmpty()).isPresent());
+        if (scene != before) {
+            header.show(scene);
             describe();
         }
-        if (!frame.rate().equals(rateShown)) {
-            rateShown = frame.rate();
-            String perSecond = quantities.count(rateShown.perSecond());
-            String key = rateShown.isInferred() ? "rate.inferred" : "rate";
-            rate.setWordings(List.of(
-                    messages.get(
-                            rateShown.links() > 0 ? key : key + ".brief",
-                            perSecond,
-                            quantities.count(rateShown.links())),
-                    messages.get(key + ".brief", perSecond),
-                    ""));
-            rateHelp.setText(messages.get(key + ".tooltip"));
+        if (legend.isVisible()) {
+            legend.refresh();
         }
         frameTimer.record(System.nanoTime() - start);
     }
 
-    private void listen() {
-        widthProperty()
-                .addListener((observable, before, width) -> legend.setTerse(width.doubleValue()
-                        < (TERSE_BELOW + (viewModel.hasChoice() ? 100 : 0))
-                                * canvas.palette().zoom()));
-        canvas.setOnMouseMoved(this::hover);
-        canvas.setOnMouseExited(event -> point(Optional.empty()));
-        canvas.setOnMouseClicked(this::click);
-        canvas.setOnKeyPressed(this::key);
-        canvas.setOnContextMenuRequested(this::showMenu);
-    }
-
-    /** Servers outside a cluster have no bus, and a picture by shard shows none. */
-    private void showHeader() {
-        boolean isByShard = isByShard();
-        boolean hasBus =
-                !isByShard && viewModel.moment().snapshot().get().topology().has(Capability.BUS);
-        Parts.show(
-                legend, hasBus && getWidth() >= LEGEND_FROM * canvas.palette().zoom());
-        Parts.show(rate, hasBus);
-        Parts.show(grouping, viewModel.hasChoice());
-        boolean hasSlots = viewModel.moment().snapshot().get().topology().has(Capability.SLOTS);
-        grouping.setText(messages.get(isByShard ? "grouping.host" : hasSlots ? "grouping.shard" : "grouping.master"));
-    }
-
     private void describe() {
-        described = frame.layout();
-        describedNode = viewModel.selection().node().get();
-        String whole = messages.get(
-                "accessible",
-                viewModel.moment().snapshot().get().hosts().size(),
-                frame.layout().nodes().size());
+        empty.setVisible(scene.actors().isEmpty());
         String selected = viewModel
                 .selection()
                 .node()
                 .get()
-                .map(id -> frame.layout().nodes().get(id))
-                .map(shape -> messages.get("accessible.selected", description(shape)) + "\n")
+                .flatMap(scene::actor)
+                .map(actor -> messages.get("accessible.selected", pointer.describe(actor)) + "\n")
                 .orElse("");
-        canvas.setAccessibleText(selected + whole);
-    }
-
-    private String description(NodeShape shape) {
-        return painter.words()
-                .description(shape, frame.promoted().contains(shape.node().id()), frame.timeMicros());
-    }
-
-    private void hover(MouseEvent event) {
-        Optional<NodeShape> node = frame.layout().nodeAt(event.getX(), event.getY());
-        point(node);
-        Optional<String> host = frame.layout()
-                .rackAt(event.getX(), event.getY())
-                .map(rack -> rack.host().host().name())
-                .filter(name -> node.isEmpty() && !NodeNames.cut(name).equals(name));
-        if (!host.orElse("").equals(hostHelp.getText())) {
-            Tooltip.uninstall(canvas, hostHelp);
-            hostHelp.setText(host.orElse(""));
-            host.ifPresent(name -> Tooltip.install(canvas, hostHelp));
-        }
-    }
-
-    private void point(Optional<NodeShape> shape) {
-        Optional<NodeId> id = shape.map(hit -> hit.node().id());
-        if (!id.equals(viewModel.hovered().get())) {
-            viewModel.hovered().set(id);
-            Tooltip.uninstall(canvas, tooltip);
-            tooltip.hide();
-            shape.ifPresent(hit -> Tooltip.install(canvas, tooltip));
-        }
-        shape.ifPresent(hit -> tooltip.setText(description(hit)));
-    }
-
-    private void click(MouseEvent event) {
-        if (event.getButton() != MouseButton.PRIMARY || !event.isStillSincePress()) {
-            return;
-        }
-        openMenu.ifPresent(ContextMenu::hide);
-        Optional<NodeId> node = frame.layout()
-                .nodeAt(event.getX(), event.getY())
-                .map(hit -> hit.node().id());
-        if (node.isEmpty() && showMessage(event)) {
-            return;
-        }
-        viewModel.selection().node().set(node);
-        viewModel
-                .selection()
-                .host()
-                .set(
-                        node.isPresent()
-                                ? Optional.empty()
-                                : frame.layout()
-                                        .rackAt(event.getX(), event.getY())
-                                        .map(rack -> rack.host().host().name()));
-        if (event.getClickCount() == 2) {
-            node.ifPresent(onOpen);
-        }
-    }
-
-    /** Returns whether a message was clicked. */
-    private boolean showMessage(MouseEvent event) {
-        Optional<String> told = viewModel
-                .moment()
-                .timeline()
-                .flatMap(timeline -> new MessageWords(messages).at(frame, timeline, event.getX(), event.getY()));
-        told.map(Tooltip::new).ifPresent(card -> {
-            card.setId("message-card");
-            card.setAutoHide(true);
-            card.setConsumeAutoHidingEvents(false);
-            card.setStyle("-fx-font-size: " + 13 * frame.layout().zoom() + "px;");
-            card.show(canvas.getScene().getWindow(), event.getScreenX(), event.getScreenY());
-        });
-        return told.isPresent();
-    }
-
-    private void key(KeyEvent event) {
-        switch (event.getCode()) {
-            case LEFT -> viewModel.moveSelection(-1, 0);
-            case RIGHT -> viewModel.moveSelection(1, 0);
-            case UP -> viewModel.moveSelection(0, -1);
-            case DOWN -> viewModel.moveSelection(0, 1);
-            case ENTER -> viewModel.selection().node().get().ifPresent(onOpen);
-            default -> {
-                return;
-            }
-        }
-        event.consume();
-    }
-
-    private void showMenu(ContextMenuEvent event) {
-        openMenu.ifPresent(ContextMenu::hide);
-        Optional<NodeShape> node = event.isKeyboardTrigger()
-                ? viewModel
-                        .selection()
-                        .node()
-                        .get()
-                        .map(id -> frame.layout().nodes().get(id))
-                : frame.layout().nodeAt(event.getX(), event.getY());
-        Optional<RackShape> rack = frame.layout().rackAt(event.getX(), event.getY());
-        openMenu = node.isPresent()
-                ? nodeMenu.apply(node.get().node().id())
-                : rack.flatMap(hit -> hostMenu.apply(hit.host().host().name()));
-        openMenu.ifPresent(menu -> {
-            if (event.isKeyboardTrigger()) {
-                menu.show(
-                        canvas,
-                        Side.TOP,
-                        node.map(NodeShape::x).orElse(0.0),
-                        node.map(NodeShape::y).orElse(0.0));
-            } else {
-                menu.show(canvas, event.getScreenX(), event.getScreenY());
-            }
-        });
-        event.consume();
+        canvas.setAccessibleText(selected
+                + messages.get(
+                        "accessible",
+                        viewModel.moment().snapshot().get().hosts().size(),
+                        scene.actors().size()));
     }
 }

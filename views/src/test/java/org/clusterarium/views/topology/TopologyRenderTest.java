@@ -7,25 +7,29 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.stage.Stage;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.SampleShapes;
+import org.clusterarium.views.scene.Scenes;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 
 class TopologyRenderTest {
     @Test
     void everyMomentOfTheFailoverIsDrawnInBothThemesAndLanguages() {
-        render("topology-healthy", SampleDeployment.START + 6_000_000, Theme.DARK, Locale.ENGLISH, 852, 412);
-        render("topology-killed", SampleDeployment.KILL + 2_200_000, Theme.DARK, Locale.ENGLISH, 852, 412);
-        render("topology-fail", SampleDeployment.FAIL + 250_000, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 852, 412);
-        render("topology-election", SampleDeployment.ELECTION + 250_000, Theme.DARK, Locale.ENGLISH, 852, 412);
-        render("topology-small", SampleDeployment.PROMOTION + 250_000, Theme.LIGHT, Locale.ENGLISH, 480, 300);
+        render("topology-healthy", SampleDeployment.START + 6_000_000, Theme.DARK, Locale.ENGLISH, 944, 480);
+        render("topology-killed", SampleDeployment.KILL + 2_200_000, Theme.DARK, Locale.ENGLISH, 944, 480);
+        render("topology-fail", SampleDeployment.FAIL + 250_000, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 944, 480);
+        render("topology-election", SampleDeployment.ELECTION + 1_200_000, Theme.DARK, Locale.ENGLISH, 944, 480);
+        render("topology-small", SampleDeployment.PROMOTION + 250_000, Theme.LIGHT, Locale.ENGLISH, 540, 340);
     }
 
     @Test
@@ -35,7 +39,7 @@ class TopologyRenderTest {
         moment.seek(SampleDeployment.START + 6_000_000);
         TopologyViewModel model = new TopologyViewModel(moment, new SelectionViewModel());
         TopologyView view = FxStage.onFx(() -> new TopologyView(model, Locale.ENGLISH));
-        Stage stage = FxStage.show(view, Theme.DARK, 852, 412);
+        Stage stage = FxStage.show(view, Theme.DARK, 944, 480);
         FxStage.settle(stage, view::renderFrame);
         byte[] before = Files.readAllBytes(FxStage.picture(stage, "topology-still"));
         SlotMove move = new SlotMove(
@@ -50,13 +54,33 @@ class TopologyRenderTest {
         FxStage.onFx(stage::close);
     }
 
+    @Test
+    void deploymentsOfEverySizeAreDrawn() {
+        int[][] shapes = {
+            {3, 3, 3}, {6, 3, 1}, {6, 3, 6}, {9, 3, 3}, {12, 6, 4}, {18, 6, 3}, {60, 20, 6}, {200, 100, 20}
+        };
+        for (int[] shape : shapes) {
+            SampleShapes sample = new SampleShapes(shape[0], shape[1], shape[2], shape[0] != 6);
+            render(
+                    "topology-" + shape[0] + "-on-" + shape[2],
+                    Scenes.at(sample, SampleShapes.END),
+                    Theme.DARK,
+                    Locale.ENGLISH,
+                    944,
+                    480);
+        }
+    }
+
     private static void render(String name, long at, Theme theme, Locale locale, int width, int height) {
-        SampleDeployment sample = new SampleDeployment(at);
-        MomentViewModel moment = new MomentViewModel();
-        moment.deployment().set(Optional.of(sample));
-        moment.seek(at);
-        TopologyView view =
-                FxStage.onFx(() -> new TopologyView(new TopologyViewModel(moment, new SelectionViewModel()), locale));
+        TopologyViewModel model = Scenes.at(new SampleDeployment(SampleDeployment.END), at);
+        model.setChecks(List::of, () -> OptionalLong.of(5_000));
+        render(name, model, theme, locale, width, height);
+    }
+
+    private static void render(
+            String name, TopologyViewModel model, Theme theme, Locale locale, int width, int height) {
+        TopologyView view = FxStage.onFx(() -> new TopologyView(model, locale));
+        view.setLab(new LabControl(model.moment(), Runnable::run, (fault, reason) -> {}));
         Stage stage = FxStage.show(view, theme, width, height);
         FxStage.settle(stage, view::renderFrame);
         FxStage.picture(stage, name);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -21,17 +22,22 @@ import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
+import org.clusterarium.views.scene.Actor;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.Ribbons;
+import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.slotmap.OwnershipMap;
 import org.clusterarium.views.slotmap.SlotState;
-import org.clusterarium.views.topology.NodeShape;
-import org.clusterarium.views.topology.TopologyLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -134,7 +140,7 @@ class OneTruthTest {
         // what happened after the last poll is known to the story at once
         if (lab.timeline().events(shown.timeMicros() + 1, now + 1).isEmpty()) {
             compareWithState(situation, shown, moment);
-            compareWithPicture(situation, TopologyLayout.of(shown, node -> 0, 1280, 520, 1), moment);
+            compareWithPicture(situation, picture(shown), moment);
         }
     }
 
@@ -142,30 +148,49 @@ class OneTruthTest {
         return situation instanceof Situation.Split;
     }
 
-    private static void compareWithPicture(Situation situation, TopologyLayout picture, String moment) {
-        int rings = picture.nodes().values().stream()
-                .mapToInt(shape -> shape.node().slots().size())
+    private static LiveScene picture(DeploymentSnapshot shown) {
+        Moment moment = new Moment(
+                shown,
+                shown.timeMicros(),
+                List.of(),
+                LastingFaults.NONE,
+                ShardNumbering.EMPTY,
+                Set.of(),
+                true,
+                List.of(),
+                OptionalLong.empty(),
+                List.of());
+        return new LiveScene(
+                moment,
+                Focus.NONE,
+                new Viewport(1280, 520, Locale.ENGLISH, (text, face) -> text.length() * face.size(), false));
+    }
+
+    private static void compareWithPicture(Situation situation, LiveScene picture, String moment) {
+        int ribbons = picture.ribbons().stream()
+                .mapToInt(ribbon -> ribbon.range().size())
                 .sum();
-        assertThat(rings > HashSlot.COUNT)
-                .as("two owners in the picture, " + moment)
+        assertThat(ribbons > HashSlot.COUNT)
+                .as("two ribbons from the same slots, " + moment)
                 .isEqualTo(isSplit(situation));
-        assertThat(picture.nodes().values().stream()
-                        .filter(NodeShape::outdated)
-                        .map(shape -> shape.node().id()))
-                .as("hatched in the picture, " + moment)
+        assertThat(picture.actors().stream()
+                        .filter(actor -> actor.note().text().equals("split brain"))
+                        .map(Actor::id))
+                .as("called split brain in the picture, " + moment)
                 .isEqualTo(situation instanceof Situation.Split it ? List.of(it.older()) : List.of());
         if (situation instanceof Situation.Replaced it) {
-            assertThat(picture.nodes().get(it.by()).node().slots().size())
+            assertThat(picture.ribbons())
                     .as("picture, " + moment)
-                    .isPositive();
-            assertThat(picture.nodes().get(it.former()).node().slots().size())
-                    .as("picture, " + moment)
-                    .isZero();
+                    .extracting(Ribbons.Ribbon::master)
+                    .contains(it.by())
+                    .doesNotContain(it.former());
         }
         if (situation instanceof Situation.Agreed it) {
             assertThat(it.masters())
-                    .as("FAIL in the picture, " + moment)
-                    .allMatch(master -> picture.nodes().get(master).node().has(NodeFlag.FAIL));
+                    .as("failed in the picture, " + moment)
+                    .map(master -> picture.actor(master).orElseThrow())
+                    .allMatch(master -> master.role().text().equals("failed")
+                            || master.note().text().matches("cut off|.*FAIL"));
         }
     }
 

@@ -1,0 +1,138 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Columns.Column;
+import org.clusterarium.views.scene.Layout.Grouping;
+
+/** Decides which nodes share a box, and in which order. Nothing in that order changes with a failover. */
+final class Arrangement {
+    private static final double FOOTER = 40;
+    private static final double LOW_FOOTER = 24;
+    private static final double LOW_BELOW = 240;
+    /** Height of the one shard that stands above the cells. */
+    private static final double SHARD_HEIGHT = 112;
+
+    private static final double SHARD_CELL_WIDTH = 220;
+
+    private final Moment moment;
+    private final RecentEvents events;
+    private final Map<NodeId, Actor> actors;
+    private final Comparator<Actor> order;
+
+    Arrangement(Moment moment, Map<NodeId, Actor> actors, RecentEvents events) {
+        this.events = events;
+        this.moment = moment;
+        this.actors = actors;
+        order = Comparator.comparing((Actor actor) -> !moment.firstMasters().contains(actor.id()))
+                .thenComparing(Actor::address, NodeAddress.BY_HOST_AND_PORT);
+    }
+
+    Layout in(Box area, Focus focus) {
+        if (actors.size() > Layout.MAX_IN_FULL) {
+            return cells(area, focus);
+        }
+        boolean isByHost = actors.size() <= Layout.MAX_BY_HOST || focus.byHost();
+        boolean isLow = area.height() < LOW_BELOW
+                || !moment.isLab() && moment.snapshot().hosts().size() > Layout.MAX_BY_HOST / 3;
+        Columns columns =
+                isByHost ? new Columns(hosts(), area, isLow ? LOW_FOOTER : FOOTER) : new Columns(shards(), area, 0);
+        return Layout.of(isByHost ? Grouping.HOSTS : Grouping.SHARDS, columns.groups(), columns.spots());
+    }
+
+    private Layout cells(Box area, Focus focus) {
+        double height = Math.min(SHARD_HEIGHT, area.height() / 2);
+        Cells cells = new Cells(
+                hosts(), new Box(area.left(), area.top() + height + 8, area.width(), area.height() - height - 8));
+        Actor chosen = focus.selected()
+                .map(actors::get)
+                .or(() -> actors.values().stream()
+                        .filter(actor -> actor.isDown() && !actor.slots().isEmpty())
+                        .min(order))
+                .or(() -> actors.values().stream()
+                        .filter(actor -> events.isElecting(actor.id()))
+                        .min(order))
+                .or(() -> actors.values().stream().filter(Actor::isTroubled).min(order))
+                .or(() -> actors.values().stream().min(order))
+                .orElseThrow();
+        List<NodeId> shard = chosen.shard() < 0 ? List.of(chosen.id()) : ids(actor -> actor.shard() == chosen.shard());
+        Column shown =
+                new Column(Optional.empty(), List.of(), shard.subList(0, Math.min(shard.size(), Layout.MAX_BY_HOST)));
+        Columns full = new Columns(
+                List.of(shown),
+                Box.around(
+                        area.middleX(),
+                        area.top() + height / 2,
+                        Math.min(
+                                area.width(), SHARD_CELL_WIDTH * shown.servers().size()),
+                        height),
+                0);
+        return Layout.of(
+                Grouping.CELLS,
+                Stream.concat(cells.groups().stream(), full.groups().stream()).toList(),
+                Stream.concat(cells.spots().stream(), full.spots().stream()).toList());
+    }
+
+    /** Real servers stand in the order of their first masters' slots, so that the ribbons do not cross. */
+    private List<Column> hosts() {
+        List<Actor> sentinels = actors.values().stream()
+                .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
+                .toList();
+        List<Column> hosts = new ArrayList<>();
+        for (HostStatus host : moment.snapshot().hosts()) {
+            hosts.add(new Column(
+                    Optional.of(host),
+                    sentinels.stream()
+                            .filter(one -> host.has(one.address()))
+                            .map(Actor::id)
+                            .toList(),
+                    host.nodes().stream()
+                            .flatMap(id -> Stream.ofNullable(actors.get(id)))
+                            .sorted(order)
+                            .map(Actor::id)
+                            .toList()));
+        }
+        if (!moment.isLab()) {
+            hosts.sort(Comparator.comparingInt(host -> host.servers().stream()
+                    .filter(moment.firstMasters()::contains)
+                    .mapToInt(moment.shards()::of)
+                    .filter(shard -> shard >= 0)
+                    .min()
+                    .orElse(Integer.MAX_VALUE)));
+        }
+        return hosts;
+    }
+
+    private List<Column> shards() {
+        List<List<NodeId>> shards = new ArrayList<>();
+        actors.values().stream()
+                .map(Actor::shard)
+                .filter(shard -> shard >= 0)
+                .distinct()
+                .sorted()
+                .forEach(shard -> shards.add(ids(actor -> actor.shard() == shard)));
+        shards.add(ids(actor -> actor.shard() < 0 && actor.kind() != Actor.Kind.SENTINEL));
+        shards.add(ids(actor -> actor.kind() == Actor.Kind.SENTINEL));
+        return shards.stream()
+                .filter(members -> !members.isEmpty())
+                .map(members -> new Column(Optional.empty(), List.of(), members))
+                .toList();
+    }
+
+    private List<NodeId> ids(Predicate<Actor> wanted) {
+        return actors.values().stream()
+                .filter(wanted)
+                .sorted(order)
+                .map(Actor::id)
+                .toList();
+    }
+}

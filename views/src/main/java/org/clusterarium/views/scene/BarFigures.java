@@ -1,0 +1,153 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.SlotReadings;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Actor.Phrase;
+import org.clusterarium.views.scene.Figure.Face;
+import org.clusterarium.views.scene.Figure.Hatch;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Rect;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.theme.Token;
+
+/** Draws the slot bar: who owns each range, which ranges refuse commands and why, what the slots hold, and what is selected. */
+final class BarFigures {
+    /** Room above the bar for what the slots hold. */
+    static final double HEAT_HEIGHT = 26;
+
+    private static final double HEAT_STEP = 8;
+    private static final double PADDING = 9;
+    private static final double CORNER = 3;
+    private static final double MIN_LABELLED = 36;
+    /** Trouble in a single slot must be seen. */
+    private static final double MIN_TROUBLE_WIDTH = 5;
+
+    private final SlotBar bar;
+    private final SceneWords words;
+    private final List<Figure> figures = new ArrayList<>();
+
+    BarFigures(SlotBar bar, SceneWords words) {
+        this.bar = bar;
+        this.words = words;
+    }
+
+    List<Figure> draw(Collection<Actor> actors, Map<NodeId, Refusal> refusals, SlotSet disputed, Focus focus) {
+        SlotSet unowned = SlotSet.ALL;
+        Map<SlotSet, Phrase> refusing = new LinkedHashMap<>();
+        for (Actor actor : actors) {
+            if (actor.slots().isEmpty()) {
+                continue;
+            }
+            unowned = unowned.minus(actor.slots());
+            SlotSet own = actor.slots().minus(disputed);
+            Refusal refusal = refusals.get(actor.id());
+            if (actor.isDown()) {
+                refusing.put(
+                        own,
+                        words.phrase(
+                                Token.TEXT, actor.role().isTrouble() ? "bar.noMaster" : "bar.silent", actor.name()));
+            } else if (refusal != null) {
+                refusing.put(own, words.phrase(Token.TEXT, refusal.key()));
+            } else {
+                shown(own).forEach(range -> served(range, actor));
+            }
+        }
+        refusing.put(unowned, words.phrase(Token.TEXT, "bar.noMaster"));
+        refusing.put(disputed, words.phrase(Token.TEXT, "bar.split"));
+        refusing.forEach((slots, reason) -> shown(slots).forEach(range -> refused(range, reason)));
+        focus.heat().ifPresent(this::heat);
+        focus.planned().forEach(move -> shown(move.slots()).forEach(range -> outline(range, 4)));
+        shown(focus.slots()).forEach(this::selection);
+        if (focus.slot() >= 0 && focus.slots().isEmpty()) {
+            shown(SlotSet.ofSlots(List.of(focus.slot()))).forEach(range -> outline(range, 0));
+        }
+        return figures;
+    }
+
+    private Stream<SlotRange> shown(SlotSet slots) {
+        return slots.ranges().stream().filter(bar::shows);
+    }
+
+    /** Neighbours keep a gap where they can afford one. */
+    private Box piece(SlotRange range, double minWidth) {
+        Box part = bar.part(range, minWidth);
+        return part.width() > 4 * CORNER
+                ? Box.around(part.middleX(), part.middleY(), part.width() - 2, part.height())
+                : part;
+    }
+
+    private void served(SlotRange range, Actor owner) {
+        Box box = piece(range, 0.5);
+        figures.add(new Rect(box, box.width() > 4 * CORNER ? CORNER : 0, Style.filled(Ink.of(owner.colour()))));
+        label(range, box, Token.ON_COLOUR).ifPresent(figures::add);
+    }
+
+    private void refused(SlotRange range, Phrase reason) {
+        Box box = piece(range, MIN_TROUBLE_WIDTH);
+        figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.DANGER), 1).on(Ink.of(Token.DANGER_SURFACE))));
+        figures.add(new Hatch(box, new Ink(Token.DANGER, 0.35)));
+        // the reason matters more than the numbers
+        Optional<Figure.Words> why = words.fit(reason, Face.BOLD, inside(box), 1);
+        why.ifPresent(figures::add);
+        double taken = why.map(text -> text.box().width() + PADDING).orElse(0.0);
+        label(range, new Box(box.left(), box.top(), box.width() - taken, box.height()), Token.TEXT)
+                .ifPresent(figures::add);
+    }
+
+    private Optional<Figure.Words> label(SlotRange range, Box box, Token ink) {
+        String text = range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
+        return box.width() < MIN_LABELLED
+                ? Optional.empty()
+                : words.fit(Phrase.of(ink, text), Face.BOLD, inside(box), 0);
+    }
+
+    private static Box inside(Box box) {
+        return Box.around(box.middleX(), box.middleY(), box.width() - 2 * PADDING, box.height());
+    }
+
+    private void outline(SlotRange range, double dash) {
+        Box part = bar.part(range, 2);
+        Box box = Box.around(part.middleX(), part.middleY(), part.width(), part.height() + 6);
+        figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.TEXT), 2).dashed(dash)));
+    }
+
+    /** With a handle at each end. */
+    private void selection(SlotRange range) {
+        outline(range, 0);
+        Box part = bar.part(range, 2);
+        for (double x : new double[] {part.left(), part.right()}) {
+            figures.add(new Rect(Box.around(x, part.middleY(), 6, 16), CORNER, Style.filled(Ink.of(Token.TEXT))));
+        }
+    }
+
+    /** Small bars above the bar, each for the sum of its slots. */
+    private void heat(SlotReadings readings) {
+        int count =
+                (int) Math.clamp(bar.box().width() / HEAT_STEP, 1, bar.shown().size());
+        long[] sums = new long[count];
+        for (int i = 0; i < bar.shown().size(); i++) {
+            sums[i * count / bar.shown().size()] +=
+                    Math.max(0, readings.value(bar.shown().first() + i));
+        }
+        long most = Arrays.stream(sums).max().orElse(0);
+        double step = bar.box().width() / count;
+        for (int i = 0; i < count; i++) {
+            if (sums[i] > 0) {
+                double height = Math.max(1, (HEAT_HEIGHT - 6) * sums[i] / most);
+                Box box = new Box(bar.box().left() + i * step + 1, bar.box().top() - 4 - height, step - 2, height);
+                figures.add(new Rect(box, 0, Style.filled(Ink.of(Token.FAINT))));
+            }
+        }
+    }
+}

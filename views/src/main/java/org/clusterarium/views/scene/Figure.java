@@ -1,0 +1,140 @@
+package org.clusterarium.views.scene;
+
+import java.util.List;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.theme.Token;
+
+/** One thing to paint. All sizes are pixels at 100 % zoom, and y grows downwards. */
+public sealed interface Figure {
+
+    /** A colour of the theme, with an opacity from 0 to 1. */
+    record Ink(Token token, double opacity) {
+        public static final Ink NONE = new Ink(Token.SURFACE, 0);
+
+        static Ink of(Token token) {
+            return new Ink(token, 1);
+        }
+    }
+
+    /**
+     * How a shape is filled and outlined.
+     *
+     * @param width of the outline
+     * @param dash length of the outline's dashes; 0 for a solid line
+     */
+    record Style(Ink fill, Ink stroke, double width, double dash) {
+        static Style filled(Ink fill) {
+            return new Style(fill, Ink.NONE, 0, 0);
+        }
+
+        static Style line(Ink stroke, double width) {
+            return new Style(Ink.NONE, stroke, width, 0);
+        }
+
+        Style dashed(double length) {
+            return new Style(fill, stroke, width, length);
+        }
+
+        Style on(Ink ground) {
+            return new Style(ground, stroke, width, dash);
+        }
+    }
+
+    /** The kinds of type. None is smaller than 13 pixels. */
+    enum Face {
+        TEXT(13, false),
+        BOLD(13, true),
+        TITLE(16, true),
+        LARGE(22, true);
+
+        private final double size;
+        private final boolean isBold;
+
+        Face(double size, boolean isBold) {
+            this.size = size;
+            this.isBold = isBold;
+        }
+
+        public double size() {
+            return size;
+        }
+
+        public boolean isBold() {
+            return isBold;
+        }
+
+        double lineHeight() {
+            return Math.ceil(size * 1.3);
+        }
+    }
+
+    /** A rectangle whose corners have this radius. */
+    record Rect(Box box, double corner, Style style) implements Figure {}
+
+    /** Diagonal lines that fill a rectangle. */
+    record Hatch(Box box, Ink ink) implements Figure {}
+
+    /** A circle around a point. */
+    record Disc(double x, double y, double radius, Style style) implements Figure {}
+
+    /** A part of a circle, from its top clockwise; {@code fraction} is 0 … 1. */
+    record Ring(double x, double y, double radius, double fraction, Style style) implements Figure {}
+
+    /** A curve, which may end in the head of an arrow. */
+    record Stroke(Curve curve, Style style, boolean hasHead) implements Figure {}
+
+    /** A line of text that fills its box. */
+    record Words(String text, Box box, Face face, Ink ink) implements Figure {}
+
+    /** Where a {@link Band} begins and ends at one height. */
+    record Section(double left, double right, double y) {
+        static Section around(double x, double width, double y) {
+            return new Section(x - width / 2, x + width / 2, y);
+        }
+
+        double middle() {
+            return (left + right) / 2;
+        }
+
+        Section towards(Section other, double fraction) {
+            return new Section(
+                    left + (other.left - left) * fraction,
+                    right + (other.right - right) * fraction,
+                    y + (other.y - y) * fraction);
+        }
+    }
+
+    /** A ribbon that runs downwards through its sections, and bends smoothly between them. Only its two sides are outlined. */
+    record Band(List<Section> sections, Style style) implements Figure {
+        public double top() {
+            return sections.getFirst().y();
+        }
+
+        public double bottom() {
+            return sections.getLast().y();
+        }
+
+        /** Its edges at a height between {@link #top} and {@link #bottom}. */
+        public Section at(double y) {
+            for (int i = 1; i < sections.size(); i++) {
+                Section above = sections.get(i - 1);
+                Section below = sections.get(i);
+                if (y <= below.y() && below.y() > above.y()) {
+                    Section edges = above.towards(below, ease((y - above.y()) / (below.y() - above.y())));
+                    return new Section(edges.left(), edges.right(), y);
+                }
+            }
+            return sections.getLast();
+        }
+
+        boolean contains(double x, double y) {
+            return y >= top() && y <= bottom() && x >= at(y).left() && x <= at(y).right();
+        }
+
+        /** Slow at both ends; from 0 … 1 to 0 … 1. */
+        static double ease(double fraction) {
+            double t = Math.clamp(fraction, 0.0, 1.0);
+            return t * t * (3 - 2 * t);
+        }
+    }
+}

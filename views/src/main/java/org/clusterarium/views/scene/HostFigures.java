@@ -1,0 +1,197 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Actor.Phrase;
+import org.clusterarium.views.scene.Figure.Face;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Rect;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.scene.Layout.Group;
+import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.words.FaultWords;
+
+/** Draws the boxes of hosts and shards, with the name, the state and the buttons of each host, and the cuts between hosts. */
+final class HostFigures {
+    /** Room beside the hosts of a lab for the button that adds one. */
+    static final double ADD_HOST_WIDTH = 34;
+
+    private static final double BUTTON = 26;
+    private static final double POWER_WIDTH = 72;
+    private static final double PADDING = 14;
+    /** A host needs this width for its name and the word on its power button. */
+    private static final double ROOMY = 205;
+
+    private static final double MIN_NAME_WIDTH = 44;
+    private static final double ZIGZAG = 10;
+
+    private final Moment moment;
+    private final SceneWords words;
+    private final boolean hasButtons;
+    private final List<Figure> figures = new ArrayList<>();
+    private final List<Figure.Words> labels = new ArrayList<>();
+    private final List<Switch> switches = new ArrayList<>();
+    private boolean isCounting;
+
+    HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, boolean hasButtons) {
+        this.moment = moment;
+        this.words = words;
+        this.hasButtons = hasButtons && layout.grouping() == Layout.Grouping.HOSTS;
+        List<Group> groups = layout.groups();
+        groups.forEach(group -> draw(group, focus));
+        if (layout.grouping() == Layout.Grouping.HOSTS && moment.isLab() && !groups.isEmpty()) {
+            IntStream.range(1, groups.size()).forEach(right -> link(groups, right));
+            double right = groups.stream()
+                    .mapToDouble(group -> group.box().right())
+                    .max()
+                    .orElse(0);
+            Box first = groups.getFirst().box();
+            add(
+                    Switch.Kind.ADD_HOST,
+                    "",
+                    new Box(right + ADD_HOST_WIDTH - BUTTON, first.top(), BUTTON, first.height()),
+                    Optional.empty());
+        }
+    }
+
+    List<Figure> figures() {
+        return figures;
+    }
+
+    List<Figure.Words> labels() {
+        return labels;
+    }
+
+    List<Switch> switches() {
+        return switches;
+    }
+
+    /** Whether a label counts the seconds. */
+    boolean isCounting() {
+        return isCounting;
+    }
+
+    private void draw(Group group, Focus focus) {
+        boolean isOff =
+                group.host().filter(host -> host.state() == ProcessState.KILLED).isPresent();
+        boolean isSelected = focus.host().isPresent()
+                && group.host().map(host -> host.host().name()).equals(focus.host());
+        Token edge = isSelected ? Token.ACCENT : isOff ? Token.RACK_DANGER_LINE : Token.RACK_LINE;
+        Style style = Style.line(Ink.of(edge), isSelected ? 2 : 1.2)
+                .dashed(isOff ? 6 : 0)
+                .on(Ink.of(isOff ? Token.RACK_DANGER : Token.RACK));
+        figures.add(new Rect(
+                group.box(),
+                Math.min(10, Math.min(group.box().width(), group.box().height()) / 6),
+                style));
+        group.host().ifPresent(host -> footer(host, group.footer()));
+    }
+
+    private void footer(HostStatus host, Box footer) {
+        double padding = footer.width() >= ROOMY ? PADDING : 5;
+        double left = footer.left() + padding;
+        double right = buttons(host, footer);
+        Phrase name = SceneWords.host(Token.TEXT, host.host().name());
+        Box room = new Box(left, footer.top(), right - left, footer.height());
+        Optional<Figure.Words> written = Optional.of(room)
+                .filter(any -> footer.height() > BUTTON)
+                .flatMap(any -> words.fit(Phrase.of(Token.TEXT, name.text()), Face.TITLE, room, 0))
+                .or(() -> words.fit(name, Face.BOLD, room, 0));
+        written.ifPresent(figures::add);
+        double from = written.map(text -> text.box().right() + padding * 0.7).orElse(left);
+        words.fit(state(host), Face.TEXT, new Box(from, footer.top(), right - from, footer.height()), 0)
+                .ifPresent(labels::add);
+    }
+
+    private Phrase state(HostStatus host) {
+        if (host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED) {
+            long age = Math.max(0, moment.nowMicros() - host.sinceMicros());
+            isCounting = true;
+            String time = age < Moment.LOOK_BACK_MICROS
+                    ? words.quantities().roughSeconds(age)
+                    : words.quantities().duration(age / 1_000);
+            return host.state() == ProcessState.KILLED
+                    ? words.phrase(Token.DANGER, "host.off", time)
+                    : words.phrase(Token.WARN, "host.paused", time);
+        }
+        List<Fault.Lasting> faults = moment.faults().of(host.host().name());
+        if (faults.isEmpty()) {
+            return Phrase.NONE;
+        }
+        List<String> marks =
+                faults.stream().map(new FaultWords(words.language())::mark).toList();
+        return Phrase.of(Token.WARN, String.join(" · ", marks), marks.getFirst(), "!");
+    }
+
+    /** Places the buttons from the right, as many as leave room for the name. Returns their left edge. */
+    private double buttons(HostStatus host, Box footer) {
+        double right = footer.right() - 4;
+        if (!hasButtons) {
+            return right;
+        }
+        String name = host.host().name();
+        boolean isOff = host.state() == ProcessState.KILLED;
+        List<Switch.Kind> kinds = moment.isLab() && host.state() != ProcessState.UNKNOWN
+                ? List.of(Switch.Kind.MENU, isOff ? Switch.Kind.BOOT : Switch.Kind.KILL, Switch.Kind.ADD_NODE)
+                : List.of(Switch.Kind.MENU);
+        for (Switch.Kind kind : kinds) {
+            boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
+            double width = isPower && footer.width() >= ROOMY ? POWER_WIDTH : BUTTON;
+            // a host that is off needs the room for its stopwatch
+            if (right - width - footer.left() >= MIN_NAME_WIDTH && !(isOff && kind == Switch.Kind.ADD_NODE)) {
+                Fault power = isOff ? new Fault.BootHost(name) : new Fault.KillHost(name);
+                add(
+                        kind,
+                        name,
+                        Box.around(right - width / 2, footer.middleY(), width, Math.min(BUTTON, footer.height())),
+                        Optional.of(power).filter(any -> isPower));
+                right -= width + 2;
+            }
+        }
+        return right;
+    }
+
+    private void add(Switch.Kind kind, String host, Box box, Optional<Fault> fault) {
+        if (hasButtons) {
+            switches.add(new Switch(kind, host, box, fault));
+        }
+    }
+
+    /** The gap at the left of a host. A cut there separates all hosts before it from all others. */
+    private void link(List<Group> groups, int right) {
+        Box before = groups.get(right - 1).box();
+        Box gap =
+                new Box(before.right(), before.top(), groups.get(right).box().left() - before.right(), before.height());
+        List<String> names = groups.stream()
+                .flatMap(group -> group.host().stream())
+                .map(host -> host.host().name())
+                .toList();
+        Set<String> cut = moment.faults().cutOff();
+        boolean isCut = cut.contains(names.get(right - 1)) != cut.contains(names.get(right));
+        if (isCut && gap.width() > 0) {
+            zigzag(gap);
+        }
+        if (gap.width() >= Columns.GAP - 1) {
+            List<String> smaller =
+                    2 * right <= names.size() ? names.subList(0, right) : names.subList(right, names.size());
+            Fault fault = isCut ? new Fault.HealPartition() : new Fault.Partition(smaller);
+            add(isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT, names.get(right - 1), gap, Optional.of(fault));
+        }
+    }
+
+    private void zigzag(Box gap) {
+        double side = gap.width() / 5;
+        for (double y = gap.top(); y + ZIGZAG <= gap.bottom() - (hasButtons ? BUTTON + ZIGZAG : 0); y += ZIGZAG) {
+            Curve piece = Curve.bowed(gap.middleX() - side, y, gap.middleX() + side, y + ZIGZAG, 0);
+            figures.add(new Figure.Stroke(piece, Style.line(Ink.of(Token.DANGER), 2), false));
+            side = -side;
+        }
+    }
+}

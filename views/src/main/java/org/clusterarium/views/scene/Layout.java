@@ -1,0 +1,118 @@
+package org.clusterarium.views.scene;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.WordPlaces.Box;
+
+/**
+ * Where the parts of a scene stand.
+ *
+ * @param groups the boxes around hosts or shards
+ * @param spots a node that is drawn in full above the cells has two: its cell first
+ * @param byId the larger spot of each node
+ */
+public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Map<NodeId, Spot> byId) {
+    /** More nodes are grouped by shard, unless the user wants hosts. */
+    public static final int MAX_BY_HOST = 12;
+    /** More nodes are cells. */
+    public static final int MAX_IN_FULL = 60;
+
+    private static final double USUAL_WORDS = 84;
+
+    /** What the boxes are. */
+    public enum Grouping {
+        HOSTS,
+        SHARDS,
+        /** One small cell for each node in the box of its host, and one shard in full above them. */
+        CELLS
+    }
+
+    /**
+     * A box around nodes.
+     *
+     * @param host empty for the box of a shard
+     * @param footer its lowest part, for its name and its buttons
+     */
+    public record Group(Optional<HostStatus> host, List<NodeId> members, Box box, Box footer) {
+        private Box usualName() {
+            return new Box(footer.left(), footer.top(), Math.min(USUAL_WORDS, footer.width()), footer.height());
+        }
+    }
+
+    /**
+     * The place of a node.
+     *
+     * @param caption room for two lines of text; it may be too small for any
+     * @param align of that text: 0 left, 0.5 centre, 1 right
+     * @param laneTop from this height on, its ribbon passes beside other nodes; its own y if none stands above it
+     */
+    public record Spot(NodeId id, double x, double y, double radius, Box caption, double align, double laneTop) {
+        /** A hand needs this much around the smallest cell. */
+        private static final double TOLERANCE = 3;
+
+        boolean contains(double pointX, double pointY) {
+            return Math.hypot(pointX - x, pointY - y) <= radius + TOLERANCE;
+        }
+
+        private Box usualCaption() {
+            double width = Math.min(USUAL_WORDS, caption.width());
+            return new Box(caption.left() + (caption.width() - width) * align, caption.top(), width, caption.height());
+        }
+    }
+
+    static Layout of(Grouping grouping, List<Group> groups, List<Spot> spots) {
+        Map<NodeId, Spot> byId = new LinkedHashMap<>();
+        spots.forEach(spot -> byId.put(spot.id(), spot));
+        return new Layout(grouping, groups, spots, byId);
+    }
+
+    /** Where a node is; empty if it is not in the picture. */
+    public Optional<Spot> spot(NodeId node) {
+        return Optional.ofNullable(byId.get(node));
+    }
+
+    /** Whether the node is in the picture, and more than a cell. */
+    boolean isInFull(NodeId node) {
+        return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
+    }
+
+    /** Where words usually stand. It does not depend on the words, so that arrows stay still when those change. */
+    List<Box> wordRooms() {
+        Stream<Box> captions =
+                byId.values().stream().filter(spot -> isInFull(spot.id())).map(Spot::usualCaption);
+        return Stream.concat(captions, groups.stream().map(Group::usualName))
+                .filter(box -> box.height() > 0)
+                .toList();
+    }
+
+    /** The node whose shape is at a point. */
+    public Optional<NodeId> nodeAt(double x, double y) {
+        return spots.stream()
+                .filter(spot -> spot.contains(x, y))
+                .min(Comparator.comparingDouble(spot -> Math.hypot(spot.x() - x, spot.y() - y)))
+                .map(Spot::id);
+    }
+
+    /** The box at a point. */
+    public Optional<Group> groupAt(double x, double y) {
+        return groups.stream().filter(group -> group.box().contains(x, y)).findFirst();
+    }
+
+    /** The nearest node in a direction; {@code dx} and {@code dy} are -1, 0 or 1. */
+    public Optional<NodeId> neighbour(Spot from, int dx, int dy) {
+        ToDoubleFunction<Spot> along = spot -> (spot.x() - from.x()) * dx + (spot.y() - from.y()) * dy;
+        ToDoubleFunction<Spot> across =
+                spot -> Math.abs((spot.x() - from.x()) * dy) + Math.abs((spot.y() - from.y()) * dx);
+        return byId.values().stream()
+                .filter(spot -> along.applyAsDouble(spot) > across.applyAsDouble(spot) / 4 + 1)
+                .min(Comparator.comparingDouble(spot -> along.applyAsDouble(spot) + 2.5 * across.applyAsDouble(spot)))
+                .map(Spot::id);
+    }
+}

@@ -1,0 +1,106 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.scene.Layout.Spot;
+import org.clusterarium.views.theme.Token;
+
+/** Draws the lines between nodes that stand still: replication, whom each Sentinel holds for the master, and who knows whom in a new cluster. */
+final class LinkFigures {
+    /** Among more nodes that are grouped by host, only the arrows of one are drawn. */
+    private static final int MAX_ALL_ARROWS = 20;
+
+    private final Moment moment;
+    private final Map<NodeId, Actor> actors;
+    private final Layout layout;
+    private final Routes routes;
+    private final List<Figure> figures = new ArrayList<>();
+
+    LinkFigures(Moment moment, Map<NodeId, Actor> actors, Layout layout, Routes routes) {
+        this.moment = moment;
+        this.actors = actors;
+        this.layout = layout;
+        this.routes = routes;
+    }
+
+    List<Figure> draw(Focus focus) {
+        if (actors.size() <= Layout.MAX_BY_HOST) {
+            acquaintances();
+            moment.snapshot().sentinels().all().stream()
+                    .filter(SentinelReport::answers)
+                    .forEach(this::watching);
+        }
+        boolean showsAll = layout.grouping() != Layout.Grouping.HOSTS || actors.size() <= MAX_ALL_ARROWS;
+        for (ClusterNode replica : moment.snapshot().topology().nodes()) {
+            replica.masterId()
+                    .filter(master -> layout.isInFull(master) && layout.isInFull(replica.id()))
+                    .filter(master -> showsAll
+                            || focus.pointed()
+                                    .filter(List.of(master, replica.id())::contains)
+                                    .isPresent())
+                    .map(actors::get)
+                    .ifPresent(master -> arrow(master, replica));
+        }
+        return figures;
+    }
+
+    private void arrow(Actor master, ClusterNode replica) {
+        NodeStatus status = moment.snapshot().nodes().get(replica.id());
+        boolean works = !master.isDown()
+                && !moment.isCut(master.address(), replica.address())
+                && status != null
+                && status.reachable()
+                && status.masterLinkUp();
+        between(master.id(), replica.id(), (from, to) -> {
+            Style line =
+                    Style.line(new Ink(master.colour(), works ? 1 : 0.4), Math.clamp(from.radius() / 10, 1.5, 3.5));
+            return new Figure.Stroke(routes.arrow(from, to), works ? line : line.dashed(2), true);
+        });
+    }
+
+    /** Two opinions are seen as lines to two servers. */
+    private void watching(SentinelReport sentinel) {
+        for (MasterReport master : sentinel.masters()) {
+            Style line = master.instance().state() == InstanceReport.DownState.UP
+                    ? Style.line(Ink.of(Token.LINE_STRONG), 1.2)
+                    : Style.line(Ink.of(Token.DANGER), 1.4).dashed(2);
+            between(
+                    sentinel.key(),
+                    AddressId.of(master.instance().address()),
+                    (from, to) -> new Figure.Stroke(routes.lane(from, to), line, false));
+        }
+    }
+
+    /** These lines tell something only while some nodes do not know each other. */
+    private void acquaintances() {
+        Map<NodeId, ClusterTopology> views = moment.snapshot().views();
+        if (!moment.snapshot().topology().has(Capability.BUS)
+                || views.values().stream().allMatch(view -> view.byId().keySet().containsAll(views.keySet()))) {
+            return;
+        }
+        views.forEach((one, view) -> view.nodes().stream()
+                .filter(other -> !other.id().equals(one))
+                .forEach(other -> between(
+                        one,
+                        other.id(),
+                        (from, to) -> new Figure.Stroke(
+                                routes.lane(from, to), Style.line(Ink.of(Token.LINE_STRONG), 1), false))));
+    }
+
+    private void between(NodeId one, NodeId other, BiFunction<Spot, Spot, Figure> line) {
+        layout.spot(one).ifPresent(from -> layout.spot(other).ifPresent(to -> figures.add(line.apply(from, to))));
+    }
+}

@@ -1,0 +1,254 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure.Band;
+import org.clusterarium.views.scene.Layout.Spot;
+import org.clusterarium.views.scene.Ribbons.Ribbon;
+import org.clusterarium.views.theme.Token;
+
+/**
+ * The picture of a deployment at one moment: shapes, texts and hit areas. It reads from top to bottom, as a write travels: slot bar, ribbon, master,
+ * arrow, replica. It is a pure function of its arguments and knows no toolkit. {@link Motion} adds what changes with every frame.
+ */
+public final class LiveScene {
+    private static final double MARGIN = 4;
+    private static final double BAR_HEIGHT = 30;
+    /** Between the bar and the boxes, as a part of the height. */
+    private static final double RIBBON_SHARE = 0.13;
+
+    private final Moment moment;
+    private final SceneWords words;
+    private final RecentEvents events;
+    private final Map<NodeId, Actor> actors = new LinkedHashMap<>();
+    private final Optional<SlotBar> bar;
+    private final Box bounds;
+    private final Layout layout;
+    private final Routes routes;
+    private final HostFigures hosts;
+    private final List<Ribbon> ribbons = new ArrayList<>();
+    private final List<Figure> figures = new ArrayList<>();
+    private final List<Figure.Words> labels = new ArrayList<>();
+    private boolean isSwinging;
+
+    /** Makes the scene of a moment for a screen. */
+    public LiveScene(Moment moment, Focus focus, Viewport viewport) {
+        this.moment = moment;
+        words = new SceneWords(moment.snapshot(), viewport.language(), viewport.ruler());
+        events = new RecentEvents(moment);
+        ServerActors servers = new ServerActors(moment, focus, events, words);
+        Stream.concat(servers.all().stream(), new SentinelActors(moment, words).all().stream())
+                .forEach(actor -> actors.put(actor.id(), actor));
+
+        bounds = new Box(
+                MARGIN,
+                MARGIN,
+                Math.max(1, viewport.width() - 2 * MARGIN),
+                Math.max(1, viewport.height() - 2 * MARGIN));
+        double barTop = bounds.top() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
+        bar = Optional.of(new SlotBar(new Box(bounds.left(), barTop, bounds.width(), BAR_HEIGHT), focus.zoomed()))
+                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty());
+        Box area = area(focus, viewport);
+        layout = new Arrangement(moment, actors, events).in(area, focus);
+        hosts = new HostFigures(moment, layout, focus, words, viewport.hasButtons());
+        NodeFigures nodes = new NodeFigures(words);
+        layout.byId().values().forEach(spot -> caption(spot, nodes));
+        routes = new Routes(layout, layout.wordRooms(), area);
+
+        figures.addAll(hosts.figures());
+        bar.ifPresent(shown -> {
+            drawRibbons(new Ribbons(shown, layout), focus);
+            figures.addAll(new BarFigures(shown, words)
+                    .draw(
+                            actors.values(),
+                            servers.refusals(),
+                            RivalOwners.of(moment.snapshot()).disputed(),
+                            focus));
+        });
+        figures.addAll(new LinkFigures(moment, actors, layout, routes).draw(focus));
+        layout.spots()
+                .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
+        labels.addAll(hosts.labels());
+    }
+
+    /** The room for the boxes. */
+    private Box area(Focus focus, Viewport viewport) {
+        double top = bar.map(shown -> shown.box().bottom() + bounds.height() * RIBBON_SHARE)
+                .orElse(bounds.top());
+        boolean addsHosts = moment.isLab()
+                && viewport.hasButtons()
+                && actors.size() <= (focus.byHost() ? Layout.MAX_IN_FULL : Layout.MAX_BY_HOST);
+        return new Box(
+                bounds.left(),
+                top,
+                Math.max(1, bounds.width() - (addsHosts ? HostFigures.ADD_HOST_WIDTH : 0)),
+                Math.max(1, bounds.bottom() - top));
+    }
+
+    /** Outside the box of its host, a node names the host. Its shape tells its role. */
+    private void caption(Spot spot, NodeFigures nodes) {
+        actor(spot.id()).filter(any -> layout.isInFull(spot.id())).ifPresent(actor -> {
+            Actor.Phrase first = layout.grouping() == Layout.Grouping.HOSTS
+                    ? actor.role()
+                    : SceneWords.host(
+                            actor.role().ink(),
+                            moment.snapshot()
+                                    .hostAt(actor.address())
+                                    .map(Host::name)
+                                    .orElse(actor.address().host()));
+            labels.addAll(nodes.captions(first, actor.note(), spot));
+        });
+    }
+
+    private void drawRibbons(Ribbons maker, Focus focus) {
+        for (Ribbon ribbon : maker.of(actors.values(), focus)) {
+            Optional<Ribbon> swinging = events.promotion(ribbon.master())
+                    .filter(promotion -> !focus.reducesMotion() && layout.grouping() != Layout.Grouping.CELLS)
+                    .filter(promotion -> moment.nowMicros() - promotion.timeMicros() < Ribbons.SWING_MICROS)
+                    .flatMap(promotion -> layout.spot(promotion.formerMaster())
+                            .map(former -> maker.swinging(
+                                    ribbon,
+                                    former,
+                                    (moment.nowMicros() - promotion.timeMicros()) / (double) Ribbons.SWING_MICROS)));
+            isSwinging |= swinging.isPresent();
+            ribbons.add(swinging.orElse(ribbon));
+        }
+        ribbons.forEach(ribbon -> figures.add(ribbon.band()));
+        Stream.concat(focus.planned().stream(), moment.moving().stream())
+                .forEach(move -> band(move.slots(), move.target()).ifPresent(figures::add));
+    }
+
+    /** The dashed ribbon along which slots would go to a master. */
+    Optional<Band> band(SlotSet slots, NodeId target) {
+        return layout.spot(target)
+                .flatMap(spot ->
+                        band(slots, spot, actor(target).map(Actor::colour).orElse(Token.TEXT)));
+    }
+
+    Optional<Band> band(SlotSet slots, Spot end, Token colour) {
+        return bar.flatMap(shown -> new Ribbons(shown, layout).planned(slots, end, colour));
+    }
+
+    /** What to paint first, in this order. It stays equal while nothing happens. */
+    public List<Figure> figures() {
+        return figures;
+    }
+
+    /** What to paint above the figures: the texts that change often. */
+    public List<Figure.Words> labels() {
+        return labels;
+    }
+
+    /** Where buttons stand. */
+    public List<Switch> switches() {
+        return hosts.switches();
+    }
+
+    public List<Ribbon> ribbons() {
+        return ribbons;
+    }
+
+    public Layout layout() {
+        return layout;
+    }
+
+    /** Empty outside a cluster. */
+    public Optional<SlotBar> bar() {
+        return bar;
+    }
+
+    /** All servers, then all Sentinels. */
+    public Collection<Actor> actors() {
+        return actors.values();
+    }
+
+    public Optional<Actor> actor(NodeId id) {
+        return Optional.ofNullable(actors.get(id));
+    }
+
+    /** The replica that stands for election, or has just won one. Among many nodes, its messages are those worth showing. */
+    public Optional<NodeId> protagonist() {
+        return actors.keySet().stream().filter(events::isElecting).findFirst();
+    }
+
+    /** Whether a label counts the seconds. */
+    public boolean isCounting() {
+        return hosts.isCounting();
+    }
+
+    /** Whether a ribbon swings, so that the scene of the next frame is another one. */
+    public boolean isSwinging() {
+        return isSwinging;
+    }
+
+    /** The slot at a point of the bar; -1 elsewhere. */
+    public int slotAt(double x, double y) {
+        return bar.filter(shown -> shown.box().contains(x, y))
+                .map(shown -> shown.slotAt(x))
+                .orElse(-1);
+    }
+
+    /** The master that claims a slot. */
+    public Optional<NodeId> ownerOf(int slot) {
+        return actors.values().stream()
+                .filter(actor -> slot >= 0 && actor.slots().contains(slot))
+                .map(Actor::id)
+                .findFirst();
+    }
+
+    /** The node whose shape, words, range of the bar or ribbon is at a point. */
+    public Optional<NodeId> nodeAt(double x, double y) {
+        return layout.nodeAt(x, y)
+                .or(() -> layout.byId().values().stream()
+                        .filter(spot -> spot.caption().contains(x, y)
+                                && labels.stream().anyMatch(label -> label.box().contains(x, y)))
+                        .map(Spot::id)
+                        .findFirst())
+                .or(() -> ownerOf(slotAt(x, y)))
+                .or(() -> ribbons.reversed().stream()
+                        .filter(ribbon -> ribbon.band().contains(x, y))
+                        .map(Ribbon::master)
+                        .findFirst());
+    }
+
+    /** The node that gets what is dropped at a point: as {@link #nodeAt}, or else the nearest master in that box. */
+    public Optional<NodeId> targetAt(double x, double y) {
+        return nodeAt(x, y)
+                .or(() -> layout.groupAt(x, y).stream()
+                        .flatMap(group -> group.members().stream())
+                        .filter(id -> actor(id)
+                                .filter(actor -> actor.kind() == Actor.Kind.MASTER)
+                                .isPresent())
+                        .flatMap(id -> layout.spot(id).stream())
+                        .min(Comparator.comparingDouble(spot -> Math.hypot(spot.x() - x, spot.y() - y)))
+                        .map(Spot::id));
+    }
+
+    Moment moment() {
+        return moment;
+    }
+
+    SceneWords words() {
+        return words;
+    }
+
+    Routes routes() {
+        return routes;
+    }
+
+    Box bounds() {
+        return bounds;
+    }
+}

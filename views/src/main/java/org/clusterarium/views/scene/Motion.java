@@ -1,0 +1,250 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.control.WordPlaces;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure.Disc;
+import org.clusterarium.views.scene.Figure.Face;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Rect;
+import org.clusterarium.views.scene.Figure.Section;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.scene.Layout.Spot;
+import org.clusterarium.views.theme.Token;
+
+/** What changes in a {@link LiveScene} with every frame: messages, timers, keys that move, and what is dragged. It is as pure as the scene. */
+public final class Motion {
+    private static final double DOT = 4.5;
+    /** No dot reaches farther from its place, the last ring of a lost message included. */
+    private static final double DOT_REACH = 13;
+
+    private static final double PILL_HEIGHT = 26;
+    private static final double PILL_PADDING = 12;
+    private static final int PILL_STEPS = 20;
+    private static final int TIMER_STEPS = 120;
+    private static final int KEYS_ON_RIBBON = 6;
+    private static final int MAX_FLOWING_MOVES = 8;
+    private static final long KEY_FLIGHT_MICROS = 1_800_000;
+
+    private final LiveScene scene;
+    private final List<Figure> overlay = new ArrayList<>();
+    private final List<Sprite> sprites = new ArrayList<>();
+    private final Map<Particle, Box> messages = new LinkedHashMap<>();
+    private final WordPlaces pills = new WordPlaces();
+
+    /** Begins with the rings of the timers that run at this time, in microseconds of the deployment's clock. */
+    public Motion(LiveScene scene, long nowMicros) {
+        this.scene = scene;
+        for (Actor actor : scene.actors()) {
+            if (actor.timer().isPresent() && scene.layout().isInFull(actor.id())) {
+                scene.layout()
+                        .spot(actor.id())
+                        .ifPresent(
+                                spot -> timer(spot, actor.timer().orElseThrow().fraction(nowMicros)));
+            }
+        }
+    }
+
+    /** What to paint above the scene's figures. It changes less often than the sprites. */
+    public List<Figure> overlay() {
+        return overlay;
+    }
+
+    /** What to paint above all else. */
+    public List<Sprite> sprites() {
+        return sprites;
+    }
+
+    /** Where each message is. */
+    public Map<Particle, Box> messages() {
+        return messages;
+    }
+
+    /** The message nearest to a point, if its box reaches that near. */
+    public Optional<Particle> messageAt(double x, double y, double reach) {
+        return messages.entrySet().stream()
+                .filter(one -> one.getValue().overlap(Box.around(x, y, 2 * reach, 2 * reach)) > 0)
+                .min(Comparator.comparingDouble(one ->
+                        Math.hypot(one.getValue().middleX() - x, one.getValue().middleY() - y)))
+                .map(Map.Entry::getKey);
+    }
+
+    private void timer(Spot spot, double fraction) {
+        double width = Math.min(4, spot.radius() / 4);
+        double radius = spot.radius() + 1.5 * width;
+        List<Figure> ring = List.of(
+                new Disc(0, 0, radius, Style.line(Ink.of(Token.LINE), width)),
+                new Figure.Ring(
+                        0,
+                        0,
+                        radius,
+                        Math.floor(fraction * TIMER_STEPS) / TIMER_STEPS,
+                        Style.line(Ink.of(Token.WARN), width)));
+        sprites.add(new Sprite(
+                spot.id(), Box.around(spot.x(), spot.y(), 2 * (radius + width), 2 * (radius + width)), ring));
+    }
+
+    /** Lets keys run down the ribbons of the slots that move. */
+    public void addKeys(long nowMicros) {
+        for (SlotMove move :
+                scene.moment().moving().stream().limit(MAX_FLOWING_MOVES).toList()) {
+            Token colour = scene.actor(move.source()).map(Actor::colour).orElse(Token.TEXT);
+            List<Figure> key = List.of(new Rect(
+                    Box.around(0, 0, 9, 9), 2, Style.line(Ink.of(Token.TEXT), 1).on(Ink.of(colour))));
+            scene.band(move.slots(), move.target()).ifPresent(band -> {
+                for (int i = 0; i < KEYS_ON_RIBBON; i++) {
+                    double progress = (Math.floorMod(nowMicros, KEY_FLIGHT_MICROS) / (double) KEY_FLIGHT_MICROS
+                                    + i / (double) KEYS_ON_RIBBON)
+                            % 1;
+                    Section at = band.at(band.top() + progress * (band.bottom() - band.top() - DOT_REACH));
+                    sprites.add(new Sprite(
+                            List.of(move.source(), move.target(), i), Box.around(at.middle(), at.y(), 12, 12), key));
+                }
+            });
+        }
+    }
+
+    /**
+     * Shows slots that are dragged.
+     *
+     * @param target the master that would get them; without one, the ribbon ends at the pointer
+     */
+    public void addDrag(SlotSet slots, Optional<NodeId> target, double x, double y) {
+        Spot pointer =
+                new Spot(AddressId.of(new NodeAddress("", 0, 0)), x, y + 5, 10, Box.around(x, y, 0, 0), 0.5, y + 5);
+        target.flatMap(master -> scene.band(slots, master))
+                .or(() -> scene.band(slots, pointer, Token.TEXT))
+                .ifPresent(overlay::add);
+        scene.bar()
+                .ifPresent(bar -> slots.ranges().stream()
+                        .filter(bar::shows)
+                        .forEach(range ->
+                                overlay.add(new Rect(bar.part(range, 2), 3, Style.line(Ink.of(Token.TEXT), 2)))));
+    }
+
+    /** Shows how many messages a link has carried in a second, in the place of the messages. */
+    public void addFlow(NodeId from, NodeId to, MessageKind kind, int count) {
+        Style line = Style.line(new Ink(kind.colour(), kind.isGossip() ? 0.45 : 1), Math.min(4, 1 + Math.log(count)));
+        lane(from, to).ifPresent(lane -> overlay.add(new Figure.Stroke(lane, line, !kind.isGossip())));
+    }
+
+    /** Shows a message: with words if it changes something and there is room for them, otherwise as a dot. */
+    public void addMessage(Particle message) {
+        addMessage(message, words(message));
+    }
+
+    /** Shows a message with these words, or as a dot if they are empty. */
+    public void addMessage(Particle message, String text) {
+        lane(message.from(), message.to()).ifPresent(lane -> {
+            Optional<Box> pill = text.isEmpty() || message.death() > 0 ? Optional.empty() : pillOn(lane, message, text);
+            Box box = pill.orElseGet(() -> Box.around(
+                    lane.xAt(message.progress()), lane.yAt(message.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
+            messages.put(message, box);
+            sprites.add(new Sprite(message.message(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
+            if (!text.isEmpty()) {
+                overlay.add(new Figure.Stroke(
+                        lane, Style.line(Ink.of(message.kind().colour()), 1.4).dashed(2), false));
+            }
+        });
+    }
+
+    private Optional<Curve> lane(NodeId from, NodeId to) {
+        return scene.layout()
+                .spot(from)
+                .flatMap(start ->
+                        scene.layout().spot(to).map(end -> scene.routes().lane(start, end)));
+    }
+
+    /** A request for votes, and the news of a failure, go to all nodes. They get words only on their way to those that can vote. */
+    private String words(Particle message) {
+        boolean isBroadcast = message.kind() == MessageKind.AUTH_REQUEST || message.kind() == MessageKind.FAIL;
+        boolean isHeard = scene.actor(message.to())
+                .filter(actor -> !actor.isDown()
+                        && (actor.kind() == Actor.Kind.SENTINEL
+                                || !actor.slots().isEmpty()))
+                .isPresent();
+        if (message.kind().isGossip() || message.kind() == MessageKind.OTHER || isBroadcast && !isHeard) {
+            return "";
+        }
+        SceneWords words = scene.words();
+        return message.kind() == MessageKind.FAIL && message.about().isEmpty()
+                ? message.kind().name()
+                : words.text(
+                        "say." + message.kind(),
+                        words.name(message.from()),
+                        message.about().map(words::name).orElse(""));
+    }
+
+    /** Words travel only where they leave both ends of their way free, and cover no other words that travel. */
+    private Optional<Box> pillOn(Curve lane, Particle message, String text) {
+        List<Box> ends = Stream.of(message.from(), message.to())
+                .flatMap(id -> scene.layout().spot(id).stream())
+                .map(spot -> Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius()))
+                .toList();
+        DoubleSummaryStatistics free = IntStream.rangeClosed(0, PILL_STEPS)
+                .mapToDouble(step -> step / (double) PILL_STEPS)
+                .filter(t -> ends.stream().allMatch(end -> end.overlap(pillAt(lane.xAt(t), lane.yAt(t), text)) == 0))
+                .summaryStatistics();
+        double t = free.getCount() == 0 ? 0.5 : free.getMin() + (free.getMax() - free.getMin()) * message.progress();
+        return pills.free(List.of(pillAt(lane.xAt(t), lane.yAt(t), text)));
+    }
+
+    /** Words stay inside the picture. */
+    private Box pillAt(double x, double y, String text) {
+        double width = Math.ceil(scene.words().width(text, Face.BOLD)) + 2 * PILL_PADDING;
+        Box bounds = scene.bounds();
+        return Box.around(
+                Math.max(bounds.left() + width / 2, Math.min(x, bounds.right() - width / 2)),
+                y,
+                width,
+                PILL_HEIGHT + 2);
+    }
+
+    private static List<Figure> pill(Particle message, String text, Box box) {
+        Ink ink = Ink.of(message.kind().colour());
+        Style edge = Style.line(ink, 1.5).dashed(message.inferred() ? 4 : 0).on(Ink.of(Token.SURFACE));
+        return List.of(
+                new Rect(Box.around(0, 0, box.width() - 2, PILL_HEIGHT), PILL_HEIGHT / 2, edge),
+                new Figure.Words(
+                        text,
+                        Box.around(0, 0, box.width() - 2 * PILL_PADDING, Face.BOLD.lineHeight()),
+                        Face.BOLD,
+                        ink));
+    }
+
+    /** An estimated message is hollow. A lost one stops, breaks into a cross, and a ring spreads where it was. */
+    private static List<Figure> dot(Particle message) {
+        Token colour = message.kind().colour();
+        if (message.death() > 0) {
+            double fade = 1 - message.death();
+            Style cross = Style.line(new Ink(Token.DANGER, fade), 1.6);
+            return List.of(
+                    new Figure.Stroke(Curve.bowed(-DOT, -DOT, DOT, DOT, 0), cross, false),
+                    new Figure.Stroke(Curve.bowed(-DOT, DOT, DOT, -DOT, 0), cross, false),
+                    new Disc(
+                            0,
+                            0,
+                            DOT + (DOT_REACH - DOT - 1) * message.death(),
+                            Style.line(new Ink(colour, fade * 0.8), 1.2)));
+        }
+        Style style = message.inferred() ? Style.line(Ink.of(colour), 1.8) : Style.filled(Ink.of(colour));
+        // colour alone tells nothing apart
+        return List.of(
+                message.kind().isGossip()
+                        ? new Disc(0, 0, DOT, style)
+                        : new Rect(Box.around(0, 0, 2.4 * DOT, 2.4 * DOT), 2, style));
+    }
+}

@@ -1,0 +1,50 @@
+package org.clusterarium.views.scene;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.BusContent;
+
+/**
+ * A message on its way at one moment.
+ *
+ * @param sentMicros when it was sent
+ * @param progress 0 at the sender … 1 at the receiver
+ * @param death 0 while it lives; for a lost message after it stopped, how far its end has gone, up to 1
+ * @param inferred concluded from polling, not measured: drawn hollow
+ * @param about the node that it speaks of, if that is known
+ * @param content empty if the message was not read
+ */
+public record Particle(
+        MessageKind kind,
+        NodeId from,
+        NodeId to,
+        long sentMicros,
+        double progress,
+        double death,
+        boolean inferred,
+        Optional<NodeId> about,
+        Optional<BusContent> content) {
+    /** The same farther on its way. */
+    public Particle at(double other) {
+        return new Particle(kind, from, to, sentMicros, other, death, inferred, about, content);
+    }
+
+    /** The same with the node that it speaks of. */
+    public Particle about(Optional<NodeId> node) {
+        return new Particle(kind, from, to, sentMicros, progress, death, inferred, node, content);
+    }
+
+    /** Whether this is the vote that the other message asked for. */
+    public boolean answers(Particle other) {
+        return kind == MessageKind.AUTH_ACK
+                && other.kind() == MessageKind.AUTH_REQUEST
+                && from.equals(other.to())
+                && to.equals(other.from());
+    }
+
+    /** What stays the same while it is on its way. */
+    Object message() {
+        return List.of(kind, from, to, sentMicros);
+    }
+}

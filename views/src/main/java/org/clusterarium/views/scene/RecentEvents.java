@@ -1,0 +1,131 @@
+package org.clusterarium.views.scene;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
+import org.clusterarium.model.trace.TraceEvent.Promoted;
+
+/** What the latest events say of each server, and a snapshot does not: who suspects it, its election, its vote, and its promotion. */
+final class RecentEvents {
+    /** For so long a node is called promoted. */
+    static final long PROMOTED_MICROS = 8_000_000;
+
+    private static final long VOTED_MICROS = 3_000_000;
+    /** A candidate gives up after twice the node timeout, but not before this time ({@code cluster.c}, clusterHandleSlaveFailover). */
+    private static final long MIN_ELECTION_MICROS = 2_000_000;
+
+    private final long nowMicros;
+    private final long electionMicros;
+    private final Map<NodeId, Long> silentSince = new HashMap<>();
+    private final Map<NodeId, Set<NodeId>> suspecters = new HashMap<>();
+    private final Map<NodeId, Integer> reports = new HashMap<>();
+    private final Map<NodeId, ElectionScheduled> scheduled = new HashMap<>();
+    private final Map<NodeId, Integer> votes = new HashMap<>();
+    private final Map<NodeId, NodeId> votedFor = new HashMap<>();
+    private final Map<NodeId, Promoted> promotions = new HashMap<>();
+    private OptionalLong cutSince = OptionalLong.empty();
+
+    RecentEvents(Moment moment) {
+        nowMicros = moment.nowMicros();
+        electionMicros =
+                Math.max(MIN_ELECTION_MICROS, 2_000 * moment.nodeTimeoutMillis().orElse(0));
+        moment.events().forEach(this::read);
+    }
+
+    private void read(TraceEvent event) {
+        long age = nowMicros - event.timeMicros();
+        switch (event) {
+            case TraceEvent.ProcessChanged it -> processChanged(it);
+            case TraceEvent.FaultInjected it
+            when it.fault() instanceof Fault.Cut -> cutSince = OptionalLong.of(it.timeMicros());
+            case TraceEvent.Suspected it
+            when it.suspected() ->
+                suspecters
+                        .computeIfAbsent(it.subject(), first -> new LinkedHashSet<>())
+                        .add(it.by());
+            case TraceEvent.Suspected it ->
+                suspecters.getOrDefault(it.subject(), new HashSet<>()).remove(it.by());
+            case TraceEvent.Failed it when it.failed() -> reports.merge(it.subject(), it.reports(), Math::max);
+            case TraceEvent.Failed it -> reports.remove(it.subject());
+            case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduled.put(it.candidate(), it);
+            case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
+            case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
+            case TraceEvent.VoteGranted it when age < VOTED_MICROS -> votedFor.put(it.voter(), it.candidate());
+            case TraceEvent.BecameReplica it -> endElection(it.node());
+            case Promoted it -> {
+                endElection(it.node());
+                promotions.put(it.node(), it);
+            }
+            default -> {}
+        }
+    }
+
+    private void processChanged(TraceEvent.ProcessChanged change) {
+        endElection(change.node());
+        if (change.state() == ProcessState.RUNNING) {
+            silentSince.remove(change.node());
+        } else {
+            silentSince.putIfAbsent(change.node(), change.timeMicros());
+        }
+    }
+
+    private void endElection(NodeId node) {
+        scheduled.remove(node);
+        votes.remove(node);
+        promotions.remove(node);
+    }
+
+    /** When a lab killed or paused the node. */
+    Optional<Long> silentSince(NodeId node) {
+        return Optional.ofNullable(silentSince.get(node));
+    }
+
+    /** When the network was cut last. */
+    OptionalLong cutSince() {
+        return cutSince;
+    }
+
+    /** The nodes that have set PFAIL on this one, the earliest first. */
+    Set<NodeId> suspecters(NodeId node) {
+        return suspecters.getOrDefault(node, Set.of());
+    }
+
+    /** How many masters agreed that the node has failed; 0 if no node told its count. */
+    int reports(NodeId node) {
+        return reports.getOrDefault(node, 0);
+    }
+
+    /** The delay before the replica asks for votes, while it lasts. */
+    Optional<Actor.Timer> electionDelay(NodeId replica) {
+        return Optional.ofNullable(scheduled.get(replica))
+                .map(it -> new Actor.Timer(it.timeMicros(), it.delayMillis() * 1_000));
+    }
+
+    /** The votes that the replica has counted; empty if it is no candidate. */
+    Optional<Integer> votes(NodeId replica) {
+        return Optional.ofNullable(votes.get(replica));
+    }
+
+    /** Whether the node is a candidate, or was promoted a short while ago. */
+    boolean isElecting(NodeId node) {
+        return votes.containsKey(node) || promotion(node).isPresent();
+    }
+
+    Optional<NodeId> votedFor(NodeId master) {
+        return Optional.ofNullable(votedFor.get(master));
+    }
+
+    /** The node's promotion within the last {@link #PROMOTED_MICROS}. */
+    Optional<Promoted> promotion(NodeId node) {
+        return Optional.ofNullable(promotions.get(node)).filter(it -> nowMicros - it.timeMicros() < PROMOTED_MICROS);
+    }
+}

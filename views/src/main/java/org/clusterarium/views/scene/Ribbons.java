@@ -1,0 +1,111 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure.Band;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Section;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.scene.Layout.Spot;
+import org.clusterarium.views.theme.Token;
+
+/** The ribbons from the ranges of the slot bar to their masters. */
+public final class Ribbons {
+    /** For so long a ribbon swings from a failed master to the promoted replica. */
+    static final long SWING_MICROS = 1_200_000;
+
+    /** With more ranges for each master, the slots are scattered. */
+    private static final int MAX_RANGES_EACH = 3;
+    /** Of the master under the pointer. */
+    private static final int MAX_RIBBONS = 100;
+
+    private static final double LANE_WIDTH = 16;
+
+    /** The ribbon from one range to the master that claims it. */
+    public record Ribbon(NodeId master, SlotRange range, Band band) {}
+
+    private final SlotBar bar;
+    private final Layout layout;
+
+    Ribbons(SlotBar bar, Layout layout) {
+        this.bar = bar;
+        this.layout = layout;
+    }
+
+    /** Scattered slots get one ribbon for each master, from its largest range. The master under the pointer gets all. */
+    List<Ribbon> of(Collection<Actor> actors, Focus focus) {
+        List<Ribbon> ribbons = new ArrayList<>();
+        for (Actor actor : actors) {
+            Spot spot = layout.byId().get(actor.id());
+            if (spot != null && layout.isInFull(actor.id())) {
+                List<SlotRange> ranges = largestFirst(actor.slots());
+                boolean showsAll =
+                        ranges.size() <= MAX_RANGES_EACH || focus.pointed().equals(Optional.of(actor.id()));
+                ranges.stream()
+                        .limit(showsAll ? MAX_RIBBONS : 1)
+                        .forEach(range -> ribbons.add(
+                                new Ribbon(actor.id(), range, new Band(course(range, spot), style(actor)))));
+            }
+        }
+        return ribbons;
+    }
+
+    private static Style style(Actor master) {
+        return master.isDown()
+                ? Style.line(Ink.of(Token.DANGER), 1.4).dashed(4).on(new Ink(Token.DANGER, 0.06))
+                : Style.filled(new Ink(master.colour(), 0.24));
+    }
+
+    private List<SlotRange> largestFirst(SlotSet slots) {
+        return slots.ranges().stream()
+                .filter(bar::shows)
+                .sorted(Comparator.comparingInt(range -> -range.size()))
+                .toList();
+    }
+
+    /** A ribbon on its way from the former master; {@code fraction} is 0 … 1. */
+    Ribbon swinging(Ribbon ribbon, Spot former, double fraction) {
+        List<Section> from = course(ribbon.range(), former);
+        List<Section> sections = IntStream.range(0, from.size())
+                .mapToObj(i -> from.get(i).towards(ribbon.band().sections().get(i), Band.ease(fraction)))
+                .toList();
+        return new Ribbon(
+                ribbon.master(),
+                ribbon.range(),
+                new Band(sections, ribbon.band().style()));
+    }
+
+    /** The dashed ribbon from the largest range of slots that will go to a master. */
+    Optional<Band> planned(SlotSet slots, Spot target, Token colour) {
+        Style style = Style.line(Ink.of(Token.TEXT), 1.4).dashed(4).on(new Ink(colour, 0.2));
+        return largestFirst(slots).stream().findFirst().map(range -> new Band(course(range, target), style));
+    }
+
+    /** Always four sections, so that one course can turn into another. A ribbon to a lower row passes the nodes above on the side without words. */
+    private List<Section> course(SlotRange range, Spot to) {
+        Box part = bar.part(range, 1.5);
+        Section start = new Section(part.left(), part.right(), part.bottom());
+        double width = Math.min(to.radius() * 1.5, Math.max(LANE_WIDTH / 2, part.width()));
+        Section end = Section.around(to.x(), width, Math.max(start.y(), to.y() - to.radius() * 0.5));
+        if (to.laneTop() >= to.y()) {
+            return List.of(start, end, end, end);
+        }
+        double lane = Math.min(width, Math.min(LANE_WIDTH, to.radius() * 0.6));
+        double side = to.align() == 0.5 ? Math.signum(start.middle() - to.x() + 0.1) : 2 * to.align() - 1;
+        double x = to.x() + side * (to.radius() + lane * 0.9);
+        double enters = Math.min(end.y(), to.laneTop() + 2 * to.radius());
+        return List.of(
+                start,
+                Section.around(x, lane, enters),
+                Section.around(x, lane, Math.max(enters, to.y() - 2.4 * to.radius())),
+                end);
+    }
+}

@@ -1,0 +1,84 @@
+package org.clusterarium.views.scene;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Layout.Spot;
+
+/** The curves between nodes. A curve bends around a node in its way, so that a message never seems to stop at a third node. */
+final class Routes {
+    /** In radii of a node; the first that leaves everything free is taken. */
+    private static final double[] BENDS = {0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3, -3.3};
+
+    private static final int STEPS = 40;
+    private static final double CLEARANCE = 7;
+    /** The two directions of a link pass each other at twice this distance. */
+    private static final double LANE = 4;
+    /** To cross a node is so much worse than to cross words. */
+    private static final double NODE_WEIGHT = 20;
+
+    private final Layout layout;
+    private final List<Box> words;
+    private final Box area;
+    private final Map<List<NodeId>, Curve> lanes = new HashMap<>();
+
+    /** @param words which arrows avoid if they can */
+    Routes(Layout layout, List<Box> words, Box area) {
+        this.layout = layout;
+        this.words = words;
+        this.area = area;
+    }
+
+    /** From the edge of a master to the edge of its replica. */
+    Curve arrow(Spot master, Spot replica) {
+        return best(master, replica, words).between(master.radius() + CLEARANCE, replica.radius() + CLEARANCE);
+    }
+
+    /** The way of messages from one node to another. */
+    Curve lane(Spot from, Spot to) {
+        return lanes.computeIfAbsent(List.of(from.id(), to.id()), pair -> {
+            Curve link = from.id().compareTo(to.id()) < 0
+                    ? best(from, to, List.of())
+                    : best(to, from, List.of()).reversed();
+            return link.between(from.radius() + LANE, to.radius() + LANE).lane(LANE);
+        });
+    }
+
+    private Curve best(Spot from, Spot to, List<Box> avoided) {
+        Curve best = Curve.bowed(from.x(), from.y(), to.x(), to.y(), 0);
+        if (layout.grouping() == Layout.Grouping.CELLS && !(layout.isInFull(from.id()) && layout.isInFull(to.id()))) {
+            return best;
+        }
+        double least = Double.MAX_VALUE;
+        for (int i = 0; i < BENDS.length && least > 0; i++) {
+            Curve curve = Curve.bowed(from.x(), from.y(), to.x(), to.y(), BENDS[i] * from.radius());
+            double cost = cost(curve, from, to, avoided);
+            // a wider bend must be worth its length
+            if (cost + i < least) {
+                best = curve;
+                least = cost == 0 ? 0 : cost + i;
+            }
+        }
+        return best;
+    }
+
+    private double cost(Curve curve, Spot from, Spot to, List<Box> avoided) {
+        double cost = 0;
+        for (int step = 1; step < STEPS; step++) {
+            double x = curve.xAt(step / (double) STEPS);
+            double y = curve.yAt(step / (double) STEPS);
+            cost += area.contains(x, y) ? 0 : NODE_WEIGHT;
+            for (Spot other : layout.byId().values()) {
+                double reach = other.radius() + Math.min(CLEARANCE, other.radius() / 4);
+                boolean isEnd = other.id().equals(from.id()) || other.id().equals(to.id());
+                cost += !isEnd && Math.abs(other.x() - x) < reach && Math.hypot(other.x() - x, other.y() - y) < reach
+                        ? NODE_WEIGHT
+                        : 0;
+            }
+            cost += 4 * avoided.stream().filter(box -> box.contains(x, y)).count();
+        }
+        return cost;
+    }
+}

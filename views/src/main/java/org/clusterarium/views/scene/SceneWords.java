@@ -1,0 +1,87 @@
+package org.clusterarium.views.scene;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure.Face;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
+import org.clusterarium.views.words.Quantities;
+
+/** The texts of one scene, in the language of the window, and their widths. */
+final class SceneWords {
+    private final Messages texts;
+    private final Quantities quantities;
+    private final NodeNames names;
+    private final Ruler ruler;
+
+    SceneWords(DeploymentSnapshot snapshot, Locale language, Ruler ruler) {
+        texts = Messages.of(SceneWords.class, "Scene", language);
+        quantities = new Quantities(language);
+        names = NodeNames.of(snapshot);
+        this.ruler = ruler;
+    }
+
+    String text(String key, Object... facts) {
+        return texts.get(key, facts);
+    }
+
+    /** A text of the bundle lists its wordings from the longest to the shortest, with " ¦ " between them. */
+    Actor.Phrase phrase(Token ink, String key, Object... facts) {
+        return new Actor.Phrase(ink, List.of(texts.get(key, facts).split(" ¦ ", -1)));
+    }
+
+    NodeNames names() {
+        return names;
+    }
+
+    String name(NodeId node) {
+        return names.of(node);
+    }
+
+    Quantities quantities() {
+        return quantities;
+    }
+
+    Locale language() {
+        return texts.locale();
+    }
+
+    double width(String text, Face face) {
+        return ruler.width(text, face);
+    }
+
+    /** The name of a host, and shorter forms by which it still differs from its neighbours: the first label of a DNS name, and the last digits. */
+    static Actor.Phrase host(Token ink, String name) {
+        String label = name.replaceFirst("^([A-Za-z][^.]*)\\..*", "$1");
+        return Actor.Phrase.of(ink, name, label, NodeNames.cut(label), label.replaceFirst("^.*?(\\d+)$", "$1"));
+    }
+
+    /**
+     * The longest wording that fits into a room; empty if none does, because no text is ever cut off.
+     *
+     * @param align 0 for the left edge of the room, 0.5 for its middle, 1 for its right edge
+     */
+    Optional<Figure.Words> fit(Actor.Phrase phrase, Face face, Box room, double align) {
+        if (room.height() < face.lineHeight()) {
+            return Optional.empty();
+        }
+        for (String text : phrase.wordings()) {
+            double width = Math.ceil(width(text, face));
+            if (width <= room.width() && !text.isEmpty()) {
+                Box box = Box.around(
+                        room.left() + width / 2 + (room.width() - width) * align,
+                        room.middleY(),
+                        width,
+                        face.lineHeight());
+                return Optional.of(new Figure.Words(text, box, face, Ink.of(phrase.ink())));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,161 @@
+package org.clusterarium.views.scene;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.topology.InstanceReport.DownState;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.scene.Actor.Phrase;
+import org.clusterarium.views.theme.Token;
+
+/** Says of each Sentinel whether it is a candidate or the leader, and what it holds to be true. Its events are newer than its latest report. */
+final class SentinelActors {
+    private static final long VOTED_MICROS = 5_000_000;
+    /** The state of a failover before the election is won ({@code sentinel.c}, sentinelFailoverStateStr). */
+    private static final String STANDS_FOR_ELECTION = "wait_start";
+
+    private final Moment moment;
+    private final SceneWords words;
+    private final Map<NodeId, Office> offices = new HashMap<>();
+    private final Map<NodeId, Vote> votes = new HashMap<>();
+
+    private enum Office {
+        NONE,
+        CANDIDATE,
+        LEADER
+    }
+
+    /** What {@code +vote-for-leader} says: the id of the candidate, and the epoch. */
+    record Vote(String candidate, String epoch, long timeMicros) {
+        static Vote of(TraceEvent.SentinelSaid said) {
+            String[] words = said.text().split(" ", 2);
+            return new Vote(words[0], words[words.length - 1], said.timeMicros());
+        }
+
+        /** The Sentinel that gets it, if it is known. */
+        Optional<NodeId> receiver(SentinelReports reports) {
+            return reports.all().stream()
+                    .map(SentinelReport::key)
+                    .filter(id -> id.value().equals(candidate))
+                    .findFirst();
+        }
+    }
+
+    SentinelActors(Moment moment, SceneWords words) {
+        this.moment = moment;
+        this.words = words;
+        for (TraceEvent event : moment.events()) {
+            if (event instanceof TraceEvent.SentinelSaid said) {
+                read(said);
+            }
+        }
+    }
+
+    private void read(TraceEvent.SentinelSaid said) {
+        switch (said.event()) {
+            case "+try-failover" -> offices.put(said.sentinel(), Office.CANDIDATE);
+            case "+elected-leader" -> offices.put(said.sentinel(), Office.LEADER);
+            case "+vote-for-leader" -> votes.put(said.sentinel(), Vote.of(said));
+            case "+failover-end", "+switch-master" -> offices.put(said.sentinel(), Office.NONE);
+            default -> {
+                if (said.event().startsWith("-failover-abort")) {
+                    offices.put(said.sentinel(), Office.NONE);
+                }
+            }
+        }
+    }
+
+    List<Actor> all() {
+        return moment.snapshot().sentinels().all().stream().map(this::actor).toList();
+    }
+
+    private Actor actor(SentinelReport sentinel) {
+        Office office = sentinel.answers() ? offices.getOrDefault(sentinel.key(), reported(sentinel)) : Office.NONE;
+        Phrase role = switch (office) {
+            case NONE -> words.phrase(Token.TEXT, "role.sentinel");
+            case CANDIDATE -> words.phrase(Token.WARN, "role.sentinel.candidate");
+            case LEADER -> words.phrase(Token.ACCENT, "role.sentinel.leader");
+        };
+        return new Actor(
+                sentinel.key(),
+                words.name(sentinel.key()),
+                sentinel.address(),
+                Actor.Kind.SENTINEL,
+                ShardNumbering.NONE,
+                !sentinel.answers(),
+                SlotSet.EMPTY,
+                role,
+                note(sentinel, office),
+                Optional.empty());
+    }
+
+    private static Office reported(SentinelReport sentinel) {
+        return failingOver(sentinel)
+                .map(master -> master.failoverState().equals(STANDS_FOR_ELECTION) ? Office.CANDIDATE : Office.LEADER)
+                .orElse(Office.NONE);
+    }
+
+    private static Optional<MasterReport> failingOver(SentinelReport sentinel) {
+        return sentinel.masters().stream()
+                .filter(master -> !master.failoverState().isEmpty())
+                .findFirst();
+    }
+
+    private Phrase note(SentinelReport sentinel, Office office) {
+        if (!sentinel.answers()) {
+            return words.phrase(Token.DANGER, "note.silent");
+        } else if (sentinel.inTilt()) {
+            return words.phrase(Token.WARN, "note.tilt");
+        } else if (office == Office.LEADER) {
+            return words.phrase(Token.TEXT, "note.leads");
+        }
+        return (office == Office.CANDIDATE ? tally(sentinel) : voteForOther(sentinel))
+                .orElseGet(() -> opinion(sentinel));
+    }
+
+    /** The votes for a candidate in the epoch of its own vote. */
+    private Optional<Phrase> tally(SentinelReport candidate) {
+        Optional<MasterReport> master =
+                failingOver(candidate).or(() -> candidate.masters().stream().findFirst());
+        return Optional.ofNullable(votes.get(candidate.key())).flatMap(own -> {
+            long count = votes.values().stream()
+                    .filter(vote -> vote.epoch().equals(own.epoch())
+                            && vote.candidate().equals(candidate.key().value()))
+                    .count();
+            return master.map(known -> words.phrase(Token.TEXT, "note.votes", count, known.neededSentinels()));
+        });
+    }
+
+    private Optional<Phrase> voteForOther(SentinelReport voter) {
+        return Optional.ofNullable(votes.get(voter.key()))
+                .filter(vote -> moment.nowMicros() - vote.timeMicros() < VOTED_MICROS)
+                .flatMap(vote -> vote.receiver(moment.snapshot().sentinels()))
+                .filter(candidate -> !candidate.equals(voter.key()))
+                .map(candidate -> words.phrase(Token.TEXT, "note.voted", words.name(candidate)));
+    }
+
+    private Phrase opinion(SentinelReport sentinel) {
+        for (MasterReport master : sentinel.masters()) {
+            DownState state = master.instance().state();
+            if (state != DownState.UP) {
+                return words.phrase(
+                        state == DownState.ODOWN ? Token.DANGER : Token.WARN, "note.holds." + state, nameOf(master));
+            }
+        }
+        return sentinel.masters().size() == 1
+                ? words.phrase(
+                        Token.MUTED, "note.names", nameOf(sentinel.masters().getFirst()))
+                : words.phrase(Token.MUTED, "note.watches", sentinel.masters().size());
+    }
+
+    private String nameOf(MasterReport master) {
+        return words.names().ofAddress(master.instance().address());
+    }
+}

@@ -1,0 +1,170 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
+
+/**
+ * The messages of Sentinels at a moment. They are concluded from the events that Sentinels publish and from their reports, so they count as estimated.
+ * A failover sends most of them within a tenth of a second. Here each kind waits for the one before, so that a viewer sees them in turn.
+ */
+public final class SentinelMessages {
+    private static final long SECOND = 1_000_000;
+    private static final long FLIGHT_MICROS = ParticlePositions.WORDED_FLIGHT_MICROS;
+    /** Older events have no message left, even if all kinds had to wait. */
+    private static final long LOOK_BACK_MICROS = 10 * SECOND;
+    /** A Sentinel pings once a second, so an older answer is not that of the latest ping. */
+    private static final long ANSWERED_MILLIS = 1_500;
+
+    private final SentinelReports reports;
+    private final long nowMicros;
+    private final List<Particle> particles = new ArrayList<>();
+    private final Map<NodeId, NodeId> promoted = new HashMap<>();
+    private final Set<NodeId> holdingDown = new LinkedHashSet<>();
+    private MessageKind turn = MessageKind.PING;
+    private long turnMicros = Long.MIN_VALUE / 2;
+
+    private SentinelMessages(SentinelReports reports, long nowMicros) {
+        this.reports = reports;
+        this.nowMicros = nowMicros;
+    }
+
+    /** Those on their way at a time of the deployment's clock, in microseconds. */
+    public static List<Particle> at(Timeline timeline, long nowMicros) {
+        SentinelMessages messages =
+                new SentinelMessages(timeline.snapshotAt(nowMicros).sentinels(), nowMicros);
+        if (messages.reports.isEmpty()) {
+            return List.of();
+        }
+        for (TraceEvent event : timeline.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1)) {
+            if (event instanceof SentinelSaid said) {
+                messages.read(said);
+            }
+        }
+        long second = Math.floorDiv(nowMicros, SECOND) * SECOND;
+        for (long from = second - 2 * SECOND; from <= second; from += SECOND) {
+            for (SentinelReport sentinel : timeline.snapshotAt(from).sentinels().all()) {
+                messages.ping(sentinel, from);
+            }
+        }
+        return messages.particles;
+    }
+
+    private void read(SentinelSaid said) {
+        NodeId sender = said.sentinel();
+        SentinelNews news = SentinelNews.of(said.event(), said.text());
+        Optional<NodeId> subject = news.subject().map(AddressId::of);
+        switch (said.event()) {
+            case "+sdown" -> {
+                if (news.type().equals("master")) {
+                    holdingDown.add(sender);
+                    others(sender).forEach(other -> send(said, MessageKind.IS_DOWN, sender, other, subject));
+                }
+            }
+            case "+odown" ->
+                others(sender)
+                        .filter(holdingDown::contains)
+                        .forEach(other -> send(said, MessageKind.DOWN, other, sender, subject));
+            case "+try-failover" -> {
+                // SENTINEL FAILOVER asks no other Sentinel
+                if (holdingDown.contains(sender)) {
+                    others(sender).forEach(other -> send(said, MessageKind.AUTH_REQUEST, sender, other, subject));
+                }
+            }
+            case "+vote-for-leader" ->
+                SentinelActors.Vote.of(said)
+                        .receiver(reports)
+                        .filter(candidate -> !candidate.equals(sender))
+                        .ifPresent(candidate -> send(said, MessageKind.AUTH_ACK, sender, candidate, subject));
+            case "+failover-state-send-slaveof-noone" ->
+                subject.ifPresent(replica -> {
+                    promoted.put(sender, replica);
+                    send(said, MessageKind.PROMOTE, sender, replica, subject);
+                });
+            case "+slave-reconf-sent" ->
+                subject.filter(any -> promoted.containsKey(sender))
+                        .ifPresent(replica -> send(
+                                said, MessageKind.FOLLOW, sender, replica, Optional.ofNullable(promoted.get(sender))));
+            default -> {}
+        }
+    }
+
+    private Stream<NodeId> others(NodeId sentinel) {
+        return reports.all().stream()
+                .filter(SentinelReport::answers)
+                .map(SentinelReport::key)
+                .filter(other -> !other.equals(sentinel));
+    }
+
+    /** A kind that has had its turn does not hold up the later ones again. */
+    private void send(SentinelSaid said, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
+        boolean isNext = kind.compareTo(turn) > 0 || said.timeMicros() >= turnMicros + FLIGHT_MICROS;
+        if (isNext) {
+            turnMicros = Math.max(said.timeMicros(), turnMicros + FLIGHT_MICROS);
+            turn = kind;
+        }
+        long start = kind == turn ? Math.max(turnMicros, said.timeMicros()) : said.timeMicros();
+        double progress = (nowMicros - start) / (double) FLIGHT_MICROS;
+        if (progress >= 0 && progress < 1) {
+            particles.add(new Particle(kind, from, to, start, progress, 0, true, about, Optional.empty()));
+        }
+    }
+
+    /** One exchange a second with each server, at the part of the second at which the last answer came. */
+    private void ping(SentinelReport sentinel, long second) {
+        List<InstanceReport> servers = new ArrayList<>();
+        for (MasterReport master : sentinel.answers() ? sentinel.masters() : List.<MasterReport>of()) {
+            servers.add(master.instance());
+            master.replicas().forEach(replica -> servers.add(replica.instance()));
+        }
+        for (InstanceReport server : servers) {
+            NodeId id = AddressId.of(server.address());
+            long start = second + Math.floorMod(sentinel.asOfMicros() - server.okMillis() * 1_000, SECOND);
+            boolean isAnswered = server.okMillis() < ANSWERED_MILLIS;
+            ParticlePositions.at(exchange(BusMessageType.PING, sentinel.key(), id, start, isAnswered), nowMicros)
+                    .ifPresent(particles::add);
+            if (isAnswered) {
+                ParticlePositions.at(
+                                exchange(
+                                        BusMessageType.PONG,
+                                        id,
+                                        sentinel.key(),
+                                        start + ParticlePositions.MIN_FLIGHT_MICROS,
+                                        true),
+                                nowMicros)
+                        .ifPresent(particles::add);
+            }
+        }
+    }
+
+    private static TraceEvent.BusTraffic exchange(
+            BusMessageType type, NodeId from, NodeId to, long shownMicros, boolean arrives) {
+        long sent = shownMicros - ParticlePositions.INFERRED_DELAY_MICROS;
+        return new TraceEvent.BusTraffic(
+                sent,
+                type,
+                from,
+                to,
+                arrives ? OptionalLong.of(sent) : OptionalLong.empty(),
+                !arrives,
+                0,
+                TraceEvent.Evidence.INFERRED);
+    }
+}

@@ -1,0 +1,262 @@
+package org.clusterarium.views.scene;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.InstanceReport.DownState;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.views.scene.Actor.Phrase;
+import org.clusterarium.views.theme.Token;
+
+/** Says of each server what its role is, and the one thing about it that matters now. */
+final class ServerActors {
+    /** A busy master is always a few commands ahead. */
+    private static final long MIN_TOLD_LAG_BYTES = 1_024;
+
+    private final Moment moment;
+    private final DeploymentSnapshot snapshot;
+    private final RecentEvents events;
+    private final SceneWords words;
+    private final RivalOwners rivals;
+    private final Map<NodeId, Refusal> refusals;
+    private final Map<NodeId, Integer> plannedGain = new HashMap<>();
+    private final Map<NodeId, Integer> movingGain = new HashMap<>();
+
+    ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
+        this.moment = moment;
+        this.events = events;
+        this.words = words;
+        snapshot = moment.snapshot();
+        rivals = RivalOwners.of(snapshot);
+        refusals = Refusal.at(moment);
+        focus.planned().forEach(move -> count(move, plannedGain));
+        moment.moving().forEach(move -> count(move, movingGain));
+    }
+
+    private static void count(SlotMove move, Map<NodeId, Integer> gain) {
+        gain.merge(move.source(), -move.slots().size(), Integer::sum);
+        gain.merge(move.target(), move.slots().size(), Integer::sum);
+    }
+
+    Map<NodeId, Refusal> refusals() {
+        return refusals;
+    }
+
+    List<Actor> all() {
+        return rivals.shown(snapshot.topology()).nodes().stream()
+                .map(this::actor)
+                .toList();
+    }
+
+    private Actor actor(ClusterNode node) {
+        return new Actor(
+                node.id(),
+                words.name(node.id()),
+                node.address(),
+                node.isReplica() ? Actor.Kind.REPLICA : Actor.Kind.MASTER,
+                moment.shards().of(node.id()),
+                isDown(node),
+                node.slots(),
+                role(node),
+                trouble(node)
+                        .or(() -> election(node))
+                        .orElseGet(() -> node.isReplica() ? ofReplica(node) : ofMaster(node)),
+                timer(node));
+    }
+
+    private Optional<NodeStatus> status(ClusterNode node) {
+        return Optional.ofNullable(snapshot.nodes().get(node.id()));
+    }
+
+    private boolean isDown(ClusterNode node) {
+        return status(node)
+                .map(known -> !known.reachable()
+                        || known.process() == ProcessState.KILLED
+                        || known.process() == ProcessState.PAUSED)
+                .orElse(node.has(NodeFlag.FAIL));
+    }
+
+    private boolean hasBus() {
+        return snapshot.topology().has(Capability.BUS);
+    }
+
+    private Phrase role(ClusterNode node) {
+        if (node.has(NodeFlag.HANDSHAKE)) {
+            return words.phrase(Token.TEXT, "role.handshake");
+        }
+        // Sentinels call a replaced master a replica, but it has not become one yet
+        if (isDown(node) && (node.has(NodeFlag.FAIL) || !hasBus() && node.isReplica())) {
+            return words.phrase(Token.DANGER, hasBus() ? "role.failed" : "role.down");
+        }
+        if (node.isReplica() && events.votes(node.id()).isPresent()) {
+            return words.phrase(Token.WARN, "role.candidate");
+        }
+        return words.phrase(Token.TEXT, node.isReplica() ? "role.replica" : "role.master");
+    }
+
+    private Optional<Phrase> trouble(ClusterNode node) {
+        if (rivals.isOutdated(node.id()) || Light.isSplit(snapshot) && node.isMaster() && !isDown(node)) {
+            return Optional.of(words.phrase(Token.DANGER, "note.split"));
+        }
+        if (snapshot.isCutOff(node)) {
+            return Optional.of(words.phrase(Token.DANGER, "note.cutOff"));
+        }
+        return (hasBus() ? verdictOfNodes(node) : verdictOfSentinels(node))
+                .or(() -> Optional.of(node).filter(this::isDown).map(this::silence));
+    }
+
+    private Optional<Phrase> verdictOfNodes(ClusterNode node) {
+        if (node.has(NodeFlag.FAIL)) {
+            int reports = events.reports(node.id());
+            if (!isDown(node)) {
+                return Optional.of(words.phrase(Token.WARN, "note.returned"));
+            }
+            return reports > 0 ? Optional.of(words.phrase(Token.MUTED, "note.agreed", reports)) : Optional.empty();
+        }
+        Set<NodeId> suspecters = events.suspecters(node.id());
+        if (!node.has(NodeFlag.PFAIL) && (suspecters.isEmpty() || !isDown(node))) {
+            return Optional.empty();
+        }
+        // only the suspicion of a master counts
+        return Optional.of(suspecters.stream()
+                .filter(other -> snapshot.topology()
+                        .node(other)
+                        .filter(snapshot.topology()::isVoting)
+                        .isPresent())
+                .findFirst()
+                .map(master -> words.phrase(Token.WARN, "note.suspectedBy", words.name(master)))
+                .orElseGet(() -> words.phrase(Token.WARN, "note.suspected")));
+    }
+
+    private Optional<Phrase> verdictOfSentinels(ClusterNode node) {
+        int holding = snapshot.sentinels().holdingDown(node.address()).size();
+        boolean isAgreed = watching(node).anyMatch(master -> master.instance().state() == DownState.ODOWN);
+        return holding == 0
+                ? Optional.empty()
+                : Optional.of(words.phrase(
+                        isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", holding));
+    }
+
+    /** What the Sentinels say that hold this server for their master. */
+    private Stream<MasterReport> watching(ClusterNode node) {
+        return snapshot.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .filter(master -> master.instance()
+                        .address()
+                        .hostAndPort()
+                        .equals(node.address().hostAndPort()));
+    }
+
+    private Phrase silence(ClusterNode node) {
+        return switch (status(node).map(NodeStatus::process).orElse(ProcessState.UNKNOWN)) {
+            case KILLED -> words.phrase(Token.DANGER, "note.off");
+            case PAUSED -> words.phrase(Token.WARN, "note.paused");
+            case RUNNING, UNKNOWN -> words.phrase(Token.WARN, "note.silent");
+        };
+    }
+
+    private Optional<Phrase> election(ClusterNode node) {
+        if (events.promotion(node.id()).isPresent()) {
+            return Optional.of(words.phrase(Token.OK, "note.promoted"));
+        }
+        if (node.isMaster()) {
+            return events.votedFor(node.id()).map(other -> words.phrase(Token.TEXT, "note.voted", words.name(other)));
+        }
+        return events.votes(node.id())
+                .map(votes -> words.phrase(
+                        Token.TEXT,
+                        "note.votes",
+                        votes,
+                        ClusterTopology.Voters.of(snapshot.topology(), any -> true)
+                                .needed()))
+                .or(() -> events.electionDelay(node.id()).map(delay -> words.phrase(Token.WARN, "note.waits")));
+    }
+
+    private Phrase ofMaster(ClusterNode node) {
+        Refusal refusal = refusals.get(node.id());
+        int slots = node.slots().size();
+        int moving = movingGain.getOrDefault(node.id(), 0);
+        int planned = plannedGain.getOrDefault(node.id(), 0);
+        if (refusal != null) {
+            return words.phrase(Token.DANGER, refusal.key() + ".note");
+        } else if (moving != 0) {
+            return words.phrase(Token.TEXT, moving < 0 ? "note.sends" : "note.gets", Math.abs(moving));
+        } else if (planned != 0) {
+            return words.phrase(Token.TEXT, "note.planned", slots, slots + planned);
+        } else if (snapshot.topology().has(Capability.SLOTS)) {
+            return words.phrase(Token.MUTED, "note.slots", slots);
+        }
+        return status(node)
+                .filter(NodeStatus::hasFigures)
+                .map(known -> words.phrase(
+                        Token.MUTED, "note.keys", words.quantities().brief(known.keys())))
+                .orElse(Phrase.NONE);
+    }
+
+    private Phrase ofReplica(ClusterNode node) {
+        return status(node).map(this::ofLink).orElse(Phrase.NONE);
+    }
+
+    private Phrase ofLink(NodeStatus replica) {
+        if (replica.copying()) {
+            return words.phrase(Token.TEXT, "note.copying");
+        } else if (!replica.masterLinkUp()) {
+            return words.phrase(Token.WARN, "note.unlinked");
+        } else if (replica.lagBytes().isEmpty()) {
+            return words.phrase(Token.MUTED, "note.linked");
+        }
+        long lag = replica.lagBytes().getAsLong();
+        Token ink = NodeStatus.isLagging(replica.lagBytes()) ? Token.WARN : Token.MUTED;
+        return lag < MIN_TOLD_LAG_BYTES
+                ? words.phrase(ink, "note.upToDate")
+                : words.phrase(ink, "note.behind", words.quantities().bytes(lag));
+    }
+
+    /** The delay of its election, or the time until the others give up on it. */
+    private Optional<Actor.Timer> timer(ClusterNode node) {
+        if (!isDown(node) && events.electionDelay(node.id()).isPresent()) {
+            return events.electionDelay(node.id());
+        }
+        boolean isNoticed = node.has(NodeFlag.FAIL)
+                || node.has(NodeFlag.PFAIL)
+                || !snapshot.sentinels().holdingDown(node.address()).isEmpty();
+        return isNoticed
+                ? Optional.empty()
+                : silentSince(node)
+                        .flatMap(since -> timeoutMillis(node).map(millis -> new Actor.Timer(since, millis * 1_000)));
+    }
+
+    private Optional<Long> silentSince(ClusterNode node) {
+        if (isDown(node)) {
+            return events.silentSince(node.id())
+                    .or(() -> status(node).filter(NodeStatus::hasFigures).map(NodeStatus::asOfMicros));
+        }
+        return moment.isCutOff(node.address())
+                ? events.cutSince().stream().boxed().findFirst()
+                : Optional.empty();
+    }
+
+    private Optional<Long> timeoutMillis(ClusterNode node) {
+        return hasBus()
+                ? moment.nodeTimeoutMillis().stream().boxed().findFirst()
+                : watching(node)
+                        .map(master -> master.settings().downAfterMillis())
+                        .min(Long::compare);
+    }
+}

@@ -1,0 +1,97 @@
+package org.clusterarium.views.topology;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import javafx.css.PseudoClass;
+import javafx.scene.Group;
+import javafx.scene.control.Button;
+import javafx.scene.control.Tooltip;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Switch;
+import org.clusterarium.views.words.FaultWords;
+import org.clusterarium.views.words.Messages;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** The buttons that stand in the picture. They are real controls, so the keyboard and screen readers reach them. */
+final class HostSwitches extends Group {
+    private static final PseudoClass CUT = PseudoClass.getPseudoClass("cut");
+    /** A narrower button has room for its icon only; in the pixels of the scene. */
+    private static final double MIN_WORDED = 50;
+
+    private final Messages messages;
+    private final FaultWords faults;
+    private final BiConsumer<Switch, Button> onPress;
+    /** A button stays while its host does, so that it keeps the focus when Kill becomes Boot. */
+    private final Map<List<Object>, Button> buttons = new HashMap<>();
+
+    private List<Object> shown = List.of();
+
+    HostSwitches(Messages messages, BiConsumer<Switch, Button> onPress) {
+        this.messages = messages;
+        this.onPress = onPress;
+        faults = new FaultWords(messages.locale());
+        setManaged(false);
+        setAutoSizeChildren(false);
+    }
+
+    /** @param canChange false in the past, where only menus open */
+    void show(List<Switch> switches, double zoom, boolean canChange) {
+        List<Object> wanted = List.of(switches, zoom, canChange);
+        if (wanted.equals(shown)) {
+            return;
+        }
+        shown = wanted;
+        List<Button> used = new ArrayList<>();
+        for (Switch one : switches) {
+            Button button = buttons.computeIfAbsent(List.of(place(one.kind()), one.host()), first -> new Button());
+            dress(button, one);
+            button.setDisable(!canChange && one.kind() != Switch.Kind.MENU);
+            Box box = one.box();
+            button.resizeRelocate(
+                    Math.round(box.left() * zoom),
+                    Math.round(box.top() * zoom),
+                    Math.round(box.width() * zoom),
+                    Math.round(box.height() * zoom));
+            used.add(button);
+        }
+        buttons.values().retainAll(used);
+        getChildren().retainAll(used);
+        used.stream().filter(button -> button.getParent() == null).forEach(getChildren()::add);
+    }
+
+    private static Switch.Kind place(Switch.Kind kind) {
+        return kind == Switch.Kind.BOOT ? Switch.Kind.KILL : kind == Switch.Kind.CONNECT ? Switch.Kind.CUT : kind;
+    }
+
+    private void dress(Button button, Switch one) {
+        String kind = one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String help = one.fault().map(faults::of).orElseGet(() -> messages.get("switch." + one.kind(), one.host()));
+        button.setId("picture-" + kind + (one.host().isEmpty() ? "" : "-" + one.host()));
+        button.getStyleClass()
+                .setAll(
+                        "button",
+                        "picture-switch",
+                        "switch-"
+                                + place(one.kind())
+                                        .name()
+                                        .toLowerCase(Locale.ROOT)
+                                        .replace('_', '-'));
+        button.pseudoClassStateChanged(CUT, one.kind() == Switch.Kind.CONNECT);
+        button.setText(one.box().width() >= MIN_WORDED ? messages.get("switch." + one.kind()) : "");
+        button.setGraphic(new FontIcon(
+                switch (one.kind()) {
+                    case KILL, BOOT -> "mdi2p-power";
+                    case MENU -> "mdi2d-dots-vertical";
+                    case ADD_NODE, ADD_HOST -> "mdi2p-plus";
+                    case CUT -> "mdi2c-content-cut";
+                    case CONNECT -> "mdi2l-link-variant";
+                }));
+        button.setTooltip(new Tooltip(help));
+        button.setAccessibleText(help);
+        button.setOnAction(event -> onPress.accept(one, button));
+    }
+}

@@ -1,0 +1,229 @@
+package org.clusterarium.views.topology;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.geometry.Point2D;
+import javafx.geometry.Side;
+import javafx.scene.Cursor;
+import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.Actor;
+import org.clusterarium.views.scene.Layout;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.SlotBar;
+import org.clusterarium.views.words.Messages;
+
+/** The pointer and the keys on the canvas of the picture: tooltips, selection, zoom and menus. */
+final class PicturePointer {
+    private static final double WHEEL_ZOOM = 1.008;
+    /** Messages are small, and they move; in the pixels of the scene. */
+    private static final double MESSAGE_REACH = 6;
+
+    private final TopologyViewModel viewModel;
+    private final CanvasStack canvas;
+    private final Messages messages;
+    private final Supplier<LiveScene> scene;
+    private final Supplier<Motion> motion;
+    private final Tooltip tooltip = new Tooltip("");
+    private Consumer<NodeId> onOpen = id -> {};
+    private Function<NodeId, Optional<ContextMenu>> nodeMenu = id -> Optional.empty();
+    private Function<String, Optional<ContextMenu>> hostMenu = name -> Optional.empty();
+    private Optional<ContextMenu> openMenu = Optional.empty();
+
+    PicturePointer(
+            TopologyViewModel viewModel,
+            CanvasStack canvas,
+            Messages messages,
+            Supplier<LiveScene> scene,
+            Supplier<Motion> motion) {
+        this.viewModel = viewModel;
+        this.canvas = canvas;
+        this.messages = messages;
+        this.scene = scene;
+        this.motion = motion;
+        canvas.setOnMouseMoved(event -> hover(inScene(event.getX()), inScene(event.getY())));
+        canvas.setOnMouseExited(event -> hover(-1, -1));
+        canvas.setOnMouseClicked(this::click);
+        canvas.setOnScroll(this::zoom);
+        canvas.setOnKeyPressed(this::key);
+        canvas.setOnContextMenuRequested(this::showMenu);
+    }
+
+    void setOnOpen(Consumer<NodeId> action) {
+        onOpen = action;
+    }
+
+    void setNodeMenu(Function<NodeId, Optional<ContextMenu>> menu) {
+        nodeMenu = menu;
+    }
+
+    void setHostMenu(Function<String, Optional<ContextMenu>> menu) {
+        hostMenu = menu;
+    }
+
+    /** From the pixels of the screen to those of the scene. */
+    double inScene(double pixels) {
+        return pixels / canvas.palette().zoom();
+    }
+
+    /** Everything about a node in a few lines, for a tooltip and for screen readers. */
+    String describe(Actor actor) {
+        return (messages.get(
+                                "node.title",
+                                actor.name(),
+                                actor.address().hostAndPort(),
+                                actor.role().text()) + "\n" + actor.note().text())
+                .strip();
+    }
+
+    private void hover(double x, double y) {
+        LiveScene shown = scene.get();
+        int slot = shown.slotAt(x, y);
+        Optional<NodeId> node = shown.layout().nodeAt(x, y);
+        viewModel.hovered().set(node.or(() -> shown.ownerOf(slot)));
+        canvas.setCursor(shown.nodeAt(x, y).isPresent() ? Cursor.OPEN_HAND : Cursor.DEFAULT);
+        String text = slot >= 0
+                ? messages.get("slot", Integer.toString(slot))
+                : node.flatMap(shown::actor)
+                        .map(this::describe)
+                        .or(() -> shown.layout()
+                                .groupAt(x, y)
+                                .filter(group -> group.footer().contains(x, y)
+                                        || group.footer().height() == 0)
+                                .flatMap(Layout.Group::host)
+                                .map(host -> Stream.of(
+                                                host.host().name(), host.host().address())
+                                        .distinct()
+                                        .collect(Collectors.joining(" · "))))
+                        .orElse("");
+        if (!text.equals(tooltip.getText())) {
+            Tooltip.uninstall(canvas, tooltip);
+            tooltip.hide();
+            tooltip.setText(text);
+            if (!text.isEmpty()) {
+                Tooltip.install(canvas, tooltip);
+            }
+        }
+    }
+
+    private Optional<String> hostAt(double x, double y) {
+        return scene.get()
+                .layout()
+                .groupAt(x, y)
+                .flatMap(Layout.Group::host)
+                .map(host -> host.host().name());
+    }
+
+    private void click(MouseEvent event) {
+        if (event.getButton() != MouseButton.PRIMARY || !event.isStillSincePress()) {
+            return;
+        }
+        openMenu.ifPresent(ContextMenu::hide);
+        double x = inScene(event.getX());
+        double y = inScene(event.getY());
+        if (scene.get().layout().nodeAt(x, y).isEmpty() && showMessage(x, y, event)) {
+            return;
+        }
+        Optional<NodeId> node = scene.get().nodeAt(x, y);
+        SelectionViewModel selection = viewModel.selection();
+        selection.slot().set(scene.get().slotAt(x, y));
+        selection.node().set(node);
+        selection.host().set(node.isPresent() ? Optional.empty() : hostAt(x, y));
+        if (event.getClickCount() == 2) {
+            node.ifPresent(onOpen);
+        }
+    }
+
+    /** Returns whether a message was clicked. */
+    private boolean showMessage(double x, double y, MouseEvent event) {
+        Optional<String> told = motion.get()
+                .messageAt(x, y, MESSAGE_REACH)
+                .flatMap(message ->
+                        viewModel.moment().timeline().map(past -> new MessageWords(messages).tell(message, past)));
+        told.map(Tooltip::new).ifPresent(card -> {
+            card.setId("message-card");
+            card.setAutoHide(true);
+            card.setConsumeAutoHidingEvents(false);
+            card.setStyle("-fx-font-size: " + canvas.palette().em() + "px;");
+            card.show(canvas.getScene().getWindow(), event.getScreenX(), event.getScreenY());
+        });
+        return told.isPresent();
+    }
+
+    private void zoom(ScrollEvent event) {
+        scene.get()
+                .bar()
+                .filter(bar -> event.getDeltaY() != 0
+                        && scene.get()
+                                .layout()
+                                .groupAt(inScene(event.getX()), inScene(event.getY()))
+                                .isEmpty())
+                .ifPresent(bar -> {
+                    SlotBar now = new SlotBar(bar.box(), viewModel.zoomed().get());
+                    viewModel.zoomed().set(now.zoomed(inScene(event.getX()), Math.pow(WHEEL_ZOOM, -event.getDeltaY())));
+                    event.consume();
+                });
+    }
+
+    private void key(KeyEvent event) {
+        switch (event.getCode()) {
+            case LEFT -> viewModel.moveSelection(-1, 0);
+            case RIGHT -> viewModel.moveSelection(1, 0);
+            case UP -> viewModel.moveSelection(0, -1);
+            case DOWN -> viewModel.moveSelection(0, 1);
+            case ENTER -> viewModel.selection().node().get().ifPresent(onOpen);
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+
+    private void showMenu(ContextMenuEvent event) {
+        double x = inScene(event.getX());
+        double y = inScene(event.getY());
+        Optional<NodeId> node = event.isKeyboardTrigger()
+                ? viewModel.selection().node().get()
+                : scene.get().nodeAt(x, y);
+        Optional<Point2D> place = event.isKeyboardTrigger() ? node.flatMap(this::placeOf) : Optional.empty();
+        Point2D at = place.orElse(new Point2D(event.getScreenX(), event.getScreenY()));
+        open(node.isPresent() ? nodeMenu.apply(node.get()) : hostAt(x, y).flatMap(hostMenu))
+                .ifPresent(menu -> menu.show(canvas, at.getX(), at.getY()));
+        event.consume();
+    }
+
+    /** Opens the menu of a host below its button. */
+    void showMenu(String host, Node button) {
+        open(hostMenu.apply(host)).ifPresent(menu -> menu.show(button, Side.BOTTOM, 0, 0));
+    }
+
+    private Optional<ContextMenu> open(Optional<ContextMenu> menu) {
+        openMenu.ifPresent(ContextMenu::hide);
+        openMenu = menu;
+        return menu;
+    }
+
+    /** The centre of a node on the screen. */
+    Optional<Point2D> placeOf(NodeId node) {
+        return scene.get().layout().spot(node).map(spot -> onScreen(spot.x(), spot.y()));
+    }
+
+    Point2D onScreen(double x, double y) {
+        return canvas.localToScreen(
+                x * canvas.palette().zoom(), y * canvas.palette().zoom());
+    }
+}

@@ -1,0 +1,94 @@
+package org.clusterarium.views.topology;
+
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.scene.canvas.GraphicsContext;
+import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.control.Sprites;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.Ruler;
+import org.clusterarium.views.scene.Sprite;
+import org.jspecify.annotations.Nullable;
+
+/** Shows scenes. A canvas is always painted as a whole, so each layer is painted only when its figures have changed, and all else is a sprite. */
+final class SceneCanvas {
+    /** Around a label, for its rim; in pixels. */
+    private static final double RIM = 3;
+
+    private final CanvasStack canvas;
+    private final FigurePainter painter;
+    private final Sprites labels;
+    private final Sprites sprites;
+    private final Sprites written;
+    private List<Figure> figures = List.of();
+    private List<Figure> overlay = List.of();
+    private @Nullable LiveScene shown;
+    private int colours = -1;
+
+    /** @param canvas with two layers */
+    SceneCanvas(CanvasStack canvas) {
+        this.canvas = canvas;
+        painter = new FigurePainter(canvas.palette());
+        labels = canvas.addSpritesBelow(2);
+        sprites = canvas.addSpritesBelow(2);
+        written = canvas.addSpritesBelow(2);
+    }
+
+    Ruler ruler() {
+        return painter;
+    }
+
+    void show(LiveScene scene, Motion motion) {
+        boolean isStale = colours != canvas.palette().revision().get();
+        colours = canvas.palette().revision().get();
+        if (isStale || scene != shown) {
+            if (isStale || !figures.equals(scene.figures())) {
+                painter.paint(canvas.wiped(0), scene.figures());
+            }
+            figures = scene.figures();
+            shown = scene;
+            showLabels(scene.labels());
+        }
+        if (isStale || !overlay.equals(motion.overlay())) {
+            overlay = motion.overlay();
+            painter.paint(canvas.wiped(1), overlay);
+        }
+        sprites.begin();
+        written.begin();
+        for (Sprite sprite : motion.sprites()) {
+            show(
+                    sprite.hasWords() ? written : sprites,
+                    sprite.key(),
+                    sprite.box(),
+                    sprite.figures(),
+                    graphics -> painter.paint(graphics, sprite.figures()));
+        }
+        sprites.end();
+        written.end();
+    }
+
+    private void showLabels(List<Figure.Words> texts) {
+        labels.begin();
+        for (Figure.Words text : texts) {
+            Box box = text.box();
+            Box rimmed = Box.around(box.middleX(), box.middleY(), box.width() + 2 * RIM, box.height() + 2 * RIM);
+            show(labels, box, rimmed, text, graphics -> painter.paintLabel(graphics, text));
+        }
+        labels.end();
+    }
+
+    private void show(Sprites layer, Object key, Box box, Object look, Consumer<GraphicsContext> paint) {
+        double zoom = canvas.palette().zoom();
+        layer.show(
+                key,
+                box.middleX() * zoom,
+                box.middleY() * zoom,
+                box.width() / 2 * zoom,
+                box.height() / 2 * zoom,
+                List.of(look, colours),
+                paint);
+    }
+}

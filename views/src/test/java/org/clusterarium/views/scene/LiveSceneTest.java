@@ -1,0 +1,228 @@
+package org.clusterarium.views.scene;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.views.SampleDeployment.HOST01_6381;
+import static org.clusterarium.views.SampleDeployment.HOST01_6382;
+import static org.clusterarium.views.SampleDeployment.HOST02_6381;
+import static org.clusterarium.views.SampleDeployment.HOST03_6381;
+import static org.clusterarium.views.SampleDeployment.KILL;
+import static org.clusterarium.views.SampleDeployment.PROMOTION;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.assertj.core.data.Offset;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.scene.Figure.Band;
+import org.clusterarium.views.scene.Figure.Hatch;
+import org.clusterarium.views.topology.TopologyViewModel;
+import org.junit.jupiter.api.Test;
+
+/** Every label, ribbon and ring agrees with the moment. */
+class LiveSceneTest {
+    private static final Viewport SCREEN = Scenes.small(Locale.ENGLISH);
+
+    private final TopologyViewModel picture =
+            Scenes.at(new SampleDeployment(SampleDeployment.END), SampleDeployment.START);
+
+    private LiveScene at(long micros) {
+        picture.moment().seek(micros);
+        return picture.scene(SCREEN);
+    }
+
+    private static String told(LiveScene scene, NodeId node) {
+        Actor actor = scene.actor(node).orElseThrow();
+        return actor.role().text() + ", " + actor.note().text();
+    }
+
+    private static long hatched(LiveScene scene) {
+        return scene.figures().stream().filter(Hatch.class::isInstance).count();
+    }
+
+    @Test
+    void theBarIsToScaleAndEachRangeHasARibbonToItsMaster() {
+        LiveScene scene = at(KILL - 1);
+        SlotBar bar = scene.bar().orElseThrow();
+
+        assertThat(bar.x(8_192)).isEqualTo(bar.box().middleX());
+        assertThat(Scenes.texts(scene)).contains("0–5460", "5461–10922", "10923–16383", "5,461 slots");
+        assertThat(hatched(scene)).isZero();
+        assertThat(scene.ribbons()).hasSize(3).allSatisfy(ribbon -> {
+            assertThat(ribbon.band().sections().getFirst().left())
+                    .isCloseTo(bar.x(ribbon.range().first()), Offset.offset(0.01));
+            assertThat(ribbon.band().sections().getLast().middle())
+                    .isCloseTo(
+                            scene.layout().spot(ribbon.master()).orElseThrow().x(), Offset.offset(0.01));
+        });
+    }
+
+    @Test
+    void aRingFillsUntilTheNodeTimeoutAndOnlyIfThatIsKnown() {
+        assertThat(at(KILL + 2_000_000).actor(HOST02_6381).orElseThrow().timer())
+                .isEmpty();
+
+        picture.setChecks(List::of, () -> OptionalLong.of(5_000));
+        LiveScene scene = at(KILL + 2_500_000);
+
+        assertThat(told(scene, HOST02_6381)).isEqualTo("master, off");
+        assertThat(scene.actor(HOST02_6381).orElseThrow().timer().orElseThrow().fraction(KILL + 2_500_000))
+                .isEqualTo(0.5);
+        assertThat(Scenes.texts(scene)).contains("off for 2.5 s");
+        assertThat(hatched(scene)).isEqualTo(1);
+    }
+
+    @Test
+    void theElectionIsToldAtEachNode() {
+        assertThat(at(SampleDeployment.ELECTION - 100_000)
+                        .actor(HOST01_6382)
+                        .orElseThrow()
+                        .timer())
+                .isPresent();
+        assertThat(told(at(SampleDeployment.ELECTION), HOST01_6382)).isEqualTo("candidate, 0 of 2 votes");
+        assertThat(told(at(SampleDeployment.ELECTION), HOST02_6381)).isEqualTo("failed, 2 masters agree");
+
+        LiveScene after = at(PROMOTION + 1_500_000);
+        assertThat(told(after, HOST01_6382)).isEqualTo("master, promoted");
+        assertThat(told(after, HOST03_6381))
+                .isEqualTo("master, voted for "
+                        + after.actor(HOST01_6382).orElseThrow().name());
+        assertThat(told(at(PROMOTION + RecentEvents.PROMOTED_MICROS), HOST01_6382))
+                .isEqualTo("master, 5,462 slots");
+    }
+
+    @Test
+    void theRibbonSwingsToThePromotedReplicaWhichKeepsItsPlaceAndColour() {
+        LiveScene before = at(KILL - 1);
+        double from = before.layout().spot(HOST02_6381).orElseThrow().x();
+        double to = before.layout().spot(HOST01_6382).orElseThrow().x();
+
+        assertThat(end(at(PROMOTION + Ribbons.SWING_MICROS / 2))).isCloseTo((from + to) / 2, Offset.offset(0.01));
+        LiveScene after = at(PROMOTION + Ribbons.SWING_MICROS);
+        assertThat(end(after)).isCloseTo(to, Offset.offset(0.01));
+        assertThat(after.actor(HOST01_6382).orElseThrow().colour())
+                .isEqualTo(before.actor(HOST02_6381).orElseThrow().colour());
+    }
+
+    private static double end(LiveScene scene) {
+        return scene.ribbons().stream()
+                .filter(ribbon -> ribbon.master().equals(HOST01_6382))
+                .findFirst()
+                .orElseThrow()
+                .band()
+                .sections()
+                .getLast()
+                .middle();
+    }
+
+    @Test
+    void slotsThatRefuseWritesAreHatchedWithTheReason() {
+        List<Finding> findings =
+                List.of(new Finding.MemoryFull(HOST01_6381, 1), new Finding.TooFewReplicas(HOST03_6381));
+        picture.setChecks(() -> findings, OptionalLong::empty);
+        LiveScene scene = at(KILL - 1);
+
+        assertThat(hatched(scene)).isEqualTo(2);
+        assertThat(Scenes.texts(scene))
+                .contains("no writes: memory is full", "no writes: too few replicas", "memory is full");
+    }
+
+    @Test
+    void oneSlotWithoutAMasterIsSeen() {
+        DeploymentSnapshot whole = picture.moment().snapshot().get();
+        SlotSet hole = SlotSet.of(new SlotRange(700, 700));
+        LiveScene scene = of(
+                whole.with(whole.topology()
+                        .with(whole.topology().nodes().stream()
+                                .map(node -> node.withSlots(node.slots().minus(hole)))
+                                .toList())),
+                LastingFaults.NONE);
+
+        assertThat(scene.figures())
+                .filteredOn(Hatch.class::isInstance)
+                .singleElement()
+                .satisfies(hatch -> assertThat(((Hatch) hatch).box().width()).isGreaterThanOrEqualTo(5));
+    }
+
+    private LiveScene of(DeploymentSnapshot snapshot, LastingFaults faults) {
+        return new LiveScene(
+                new Moment(
+                        snapshot,
+                        snapshot.timeMicros(),
+                        List.of(),
+                        faults,
+                        picture.moment().shards(),
+                        Set.of(),
+                        true,
+                        List.of(),
+                        OptionalLong.empty(),
+                        List.of()),
+                Focus.NONE,
+                SCREEN);
+    }
+
+    @Test
+    void aGapCutsTheNetworkAndNoHealthyArrowCrossesTheCut() {
+        DeploymentSnapshot snapshot = picture.moment().snapshot().get();
+        LiveScene whole = of(snapshot, LastingFaults.NONE);
+        Fault.Partition cut = new Fault.Partition(List.of("host01"));
+        LiveScene apart = of(snapshot, new LastingFaults(List.of(cut)));
+
+        assertThat(whole.switches())
+                .filteredOn(one -> one.kind() == Switch.Kind.CUT)
+                .flatMap(one -> one.fault().stream().toList())
+                .containsExactly(cut, new Fault.Partition(List.of("host03")));
+        assertThat(apart.switches())
+                .filteredOn(one -> one.kind() == Switch.Kind.CONNECT)
+                .extracting(Switch::host)
+                .containsExactly("host01");
+        assertThat(solidArrows(whole)).isEqualTo(3);
+        assertThat(solidArrows(apart)).isEqualTo(1);
+    }
+
+    private static long solidArrows(LiveScene scene) {
+        return scene.figures().stream()
+                .filter(figure -> figure instanceof Figure.Stroke line
+                        && line.hasHead()
+                        && line.style().dash() == 0)
+                .count();
+    }
+
+    @Test
+    void keysRunDownTheRibbonOfSlotsThatMove() {
+        SlotMove move = new SlotMove(HOST01_6381, HOST03_6381, SlotSet.of(new SlotRange(4_000, 5_460)));
+        picture.setMoves(() -> List.of(move));
+        LiveScene scene = at(KILL - 1);
+        Motion motion = new Motion(scene, KILL - 1);
+        motion.addKeys(KILL - 1);
+        Band band = scene.band(move.slots(), HOST03_6381).orElseThrow();
+
+        assertThat(Scenes.texts(scene)).contains("sends 1,461", "gets 1,461");
+        assertThat(scene.figures()).contains(band);
+        assertThat(motion.sprites())
+                .isNotEmpty()
+                .allMatch(key -> band.contains(key.box().middleX(), key.box().middleY()));
+    }
+
+    @Test
+    void theWheelZoomsDownToOneSlotAndKeepsItUnderThePointer() {
+        SlotBar bar = at(KILL - 1).bar().orElseThrow();
+        int slot = bar.slotAt(300);
+        for (int turn = 0; turn < 40; turn++) {
+            bar = new SlotBar(bar.box(), bar.zoomed(300, 0.7));
+        }
+        assertThat(bar.shown()).isEqualTo(new SlotRange(slot, slot));
+        for (int turn = 0; turn < 40; turn++) {
+            bar = new SlotBar(bar.box(), bar.zoomed(300, 1.4));
+        }
+        assertThat(bar.shown()).isEqualTo(Focus.ALL_SLOTS);
+    }
+}
