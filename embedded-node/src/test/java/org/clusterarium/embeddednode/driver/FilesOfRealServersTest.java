@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A redis-server starts from the files that a Java node left, and the other way round. */
 class FilesOfRealServersTest {
@@ -81,6 +83,86 @@ class FilesOfRealServersTest {
             assertThat(ofReal(true, keys)).isEqualTo(before);
             assertThat(ofJava(true, keys)).isEqualTo(before);
         }
+    }
+
+    private RealServer startRedis88(String... options) throws Exception {
+        return RealServer.startProgram(TestServer.REDIS_8_8.server(), REAL_PORT, folder, options);
+    }
+
+    /** Returns the DUMP of the array "seats". It has elements of each kind, one of them compressed, and a cursor. */
+    private Object saveArrayOfRedis88() throws Exception {
+        try (RealServer real = startRedis88()) {
+            real.call("ARINSERT", "seats", "short", "long".repeat(100), "42", "1.5");
+            real.call("ARSET", "seats", "9000000000", "far");
+            real.call("SET", "other", "text");
+            assertThat(real.call("SAVE")).isEqualTo("OK");
+            return real.call("DUMP", "seats");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anArrayOfRedis88GoesThroughTheFilesOfAJavaNodeUnchanged(boolean appendOnly) throws Exception {
+        Object dumped = saveArrayOfRedis88();
+        EmbeddedNode node = startJava(appendOnly);
+        try (BytesClient client = new BytesClient(JAVA_PORT)) {
+            assertThat(client.call("TYPE", "seats")).isEqualTo("array");
+            assertThat(client.call("DUMP", "seats")).isEqualTo(dumped);
+            for (String line : List.of(
+                    "GET seats",
+                    "APPEND seats x",
+                    "LPUSH seats x",
+                    "HGETALL seats",
+                    "SORT seats",
+                    "SINTER seats",
+                    "ZUNION 1 seats",
+                    "XLEN seats",
+                    "PFCOUNT seats",
+                    "LPOP seats",
+                    "BITCOUNT seats")) {
+                assertThat(client.call(line.split(" "))).as(line).asString().startsWith("-WRONGTYPE");
+            }
+            assertThat(client.call(bytes("RESTORE"), bytes("copy"), bytes("0"), (byte[]) dumped))
+                    .isEqualTo("OK");
+            client.call("RENAME", "seats", "chairs");
+            client.call("EXPIRE", "chairs", "100000");
+            shutDown(client, "SHUTDOWN", "SAVE");
+            assertThat(node.onExit().get(60, TimeUnit.SECONDS)).isZero();
+        }
+        assertThat(savedVersion()).isEqualTo("REDIS0014");
+        try (RealServer real = startRedis88("--appendonly", appendOnly ? "yes" : "no")) {
+            assertThat(real.call("DUMP", "chairs")).isEqualTo(dumped);
+            assertThat(real.call("DUMP", "copy")).isEqualTo(dumped);
+            assertThat((Long) real.call("TTL", "chairs")).isPositive();
+        }
+    }
+
+    @Test
+    void aReplicaGetsAnArrayAndOlderServersReadTheFileOnceItIsDeleted() throws Exception {
+        Object dumped = saveArrayOfRedis88();
+        EmbeddedNode node = startJava(false);
+        Files.delete(folder.resolve("dump.rdb"));
+        try (BytesClient client = new BytesClient(JAVA_PORT)) {
+            try (RealServer replica = startRedis88("--replicaof", "127.0.0.1", Integer.toString(JAVA_PORT))) {
+                client.call("COPY", "seats", "copy");
+                assertThat(client.call("WAIT", "1", "30000")).isEqualTo(1L);
+                assertThat(replica.call("DUMP", "seats")).isEqualTo(dumped);
+                assertThat(replica.call("DUMP", "copy")).isEqualTo(dumped);
+            }
+            assertThat(client.call("DEL", "seats", "copy")).isEqualTo(2L);
+            shutDown(client, "SHUTDOWN", "SAVE");
+            assertThat(node.onExit().get(60, TimeUnit.SECONDS)).isZero();
+        }
+        assertThat(savedVersion()).isEqualTo("REDIS0010");
+    }
+
+    private String savedVersion() throws IOException {
+        return Files.readString(folder.resolve("dump.rdb"), StandardCharsets.ISO_8859_1)
+                .substring(0, 9);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     @Test

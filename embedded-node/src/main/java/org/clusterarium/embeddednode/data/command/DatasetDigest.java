@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.command;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Function;
+import org.clusterarium.embeddednode.data.keyspace.ArrayValue;
 import org.clusterarium.embeddednode.data.keyspace.Database;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
@@ -60,6 +61,8 @@ final class DatasetDigest {
             hash.forEachField((field, content) -> add(part(field, content).sum));
         } else if (value instanceof SortedSetValue sorted) {
             sorted.forEachMember(member -> add(part(member.key(), Arguments.bytes(DoubleText.of(member.score()))).sum));
+        } else if (value instanceof ArrayValue array) {
+            append(array.body());
         } else {
             ((StreamValue) value).forward(StreamId.ZERO, StreamId.MAX, item -> {
                 append(Arguments.bytes(item.id().toString().replace('-', '.')));

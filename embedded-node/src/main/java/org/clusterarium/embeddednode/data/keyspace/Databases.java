@@ -386,6 +386,17 @@ public final class Databases implements Keyspace {
         }
     }
 
+    @Override
+    public boolean hasArrays() {
+        boolean[] found = {false};
+        for (Database database : databases) {
+            if (database != null && values.hasMadeArray) {
+                database.forEach(entry -> found[0] |= entry.value() instanceof ArrayValue);
+            }
+        }
+        return found[0];
+    }
+
     private static void show(Database database, Entry entry, KeyspaceVisitor visitor) {
         if (!database.isExpired(entry)) {
             visitor.entry(database.number(), entry.key(), entry.value(), database.expireAt(entry));

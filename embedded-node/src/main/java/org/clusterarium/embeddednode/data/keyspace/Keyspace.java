@@ -16,6 +16,9 @@ public interface Keyspace {
     /** Keys of one database that have an expiry. */
     long volatileSize(int db);
 
+    /** Whether any key is an array, expired ones not yet removed included. It can visit all keys. */
+    boolean hasArrays();
+
     /** Whether the key exists (and is not expired) in database 0. */
     boolean exists(byte[] key);
 

@@ -6,6 +6,8 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 public final class ValueFactory {
     final SipHash hash;
     final NodeConfig limits;
+    /** Most nodes never see an array, and need not search their keys for one. */
+    boolean hasMadeArray;
 
     ValueFactory(SipHash hash, NodeConfig limits) {
         this.hash = hash;
@@ -35,6 +37,12 @@ public final class ValueFactory {
 
     public SortedSetValue sortedSet() {
         return new SortedSetValue(this);
+    }
+
+    /** @param body as {@link ArrayValue#body()}; not copied */
+    public ArrayValue array(byte[] body) {
+        hasMadeArray = true;
+        return new ArrayValue(body);
     }
 
     public ScoreCollector scores() {

@@ -9,7 +9,8 @@ public enum ValueType {
     SET,
     ZSET,
     HASH,
-    STREAM;
+    STREAM,
+    ARRAY;
 
     /** Lower case, as on the wire. */
     public String wireName() {

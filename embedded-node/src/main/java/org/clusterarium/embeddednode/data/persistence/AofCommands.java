@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.resp.CommandEncoder;
 
 /**
  * A dataset as the commands that make it ({@code rewriteAppendOnlyFileRio}), for {@code aof-use-rdb-preamble no}. Streams, whose groups have no
- * commands of their own for all they hold, are restored from payloads.
+ * commands of their own for all they hold, are restored from payloads. So are arrays.
  */
 final class AofCommands implements DatasetParts {
     /** {@code AOF_REWRITE_ITEMS_PER_CMD}. */

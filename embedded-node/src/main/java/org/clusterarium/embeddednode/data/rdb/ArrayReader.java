@@ -25,6 +25,10 @@ final class ArrayReader {
         this.cursor = in.readLength() == 0 ? -1 : in.readUnsigned();
     }
 
+    boolean isEmpty() {
+        return count == 0;
+    }
+
     /** Finds the end of the array. */
     void skip(ValueSize size) {
         ArraySize array = new ArraySize(size);

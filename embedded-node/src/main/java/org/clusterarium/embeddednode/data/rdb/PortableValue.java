@@ -35,6 +35,9 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
         if (reads.test(isKnown ? RdbFormat.versionWith(type) : DumpPayload.version(dumped))) {
             return new PortableValue(isKnown ? DumpPayload.withOldestVersion(dumped) : dumped, List.of());
         }
+        if (isArray(dumped)) {
+            throw new RdbFormatException("An array has no older form", 0);
+        }
         Value value = read(dumped);
         List<FieldExpiry> expiries = new ArrayList<>();
         if (value instanceof HashValue hash) {

@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.data.keyspace.Value;
 
 /**
  * An RDB image made piece by piece ({@code rdbSaveRio}): first {@link #aux}, then the keys in any order of databases, then {@link #end}. It has
- * the version of the server that the node answers as, since what comes later is not known when the version is written.
+ * the version of the server that the node answers as, since what comes later is not known when the version is written. With an array among the keys, it has that of Redis 8.8.
  */
 public final class RdbParts implements DatasetParts {
     private final Keyspace sizes;
@@ -26,7 +26,8 @@ public final class RdbParts implements DatasetParts {
     public RdbParts(Keyspace sizes, boolean compress) {
         this.sizes = sizes;
         out = new RdbOutput(compress);
-        byte[] magic = RdbFormat.magic(version(sizes.values().limits().get(Directives.ANSWER_AS)));
+        int usual = version(sizes.values().limits().get(Directives.ANSWER_AS));
+        byte[] magic = RdbFormat.magic(sizes.hasArrays() ? RdbFormat.versionWith(RdbFormat.TYPE_ARRAY) : usual);
         out.writeRaw(magic, 0, magic.length);
     }
 

@@ -150,12 +150,10 @@ public final class RdbReader {
 
     private void readKey(int type, KeyspaceVisitor visitor) {
         byte[] key = input.readString();
-        KeyType kind = RdbFormat.keyType(type);
-        if (kind == KeyType.ARRAY || kind == KeyType.MODULE) {
-            String what = kind == KeyType.ARRAY ? "an array" : "a value of a module";
+        if (RdbFormat.keyType(type) == KeyType.MODULE) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.NEWER,
-                    "Key " + KeyName.of(key) + " is " + what + ", which the Java node cannot store");
+                    "Key " + KeyName.of(key) + " is a value of a module, which the Java node cannot store");
         }
         Value value = new ValueReader(input, values).read(type);
         if (value != null) {

@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -17,6 +18,7 @@ import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.clusterarium.embeddednode.resp.Decimal;
+import org.clusterarium.model.keyspace.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,11 +69,22 @@ final class ValueReader {
                     RdbFormat.TYPE_STREAM_3,
                     RdbFormat.TYPE_STREAM_4,
                     RdbFormat.TYPE_STREAM_5 -> new StreamReader(in, type, values).read();
-            case RdbFormat.TYPE_ARRAY -> throw in.damaged("Arrays are not supported (value type " + type + ")");
+            case RdbFormat.TYPE_ARRAY -> array();
             case RdbFormat.TYPE_MODULE_OLD, RdbFormat.TYPE_MODULE ->
                 throw in.damaged("Values of modules are not supported (value type " + type + ")");
             default -> throw in.damaged("Value type " + type + " is not supported");
         };
+    }
+
+    /** The format of Valkey has no arrays, so a node that answers as Valkey could not save one. */
+    private @Nullable Value array() {
+        if (values.limits().get(Directives.ANSWER_AS).isValkey()) {
+            throw in.damaged("Arrays are not supported");
+        }
+        int from = in.position();
+        ArrayReader array = new ArrayReader(in);
+        array.skip(new ValueSize());
+        return array.isEmpty() ? null : values.array(Arrays.copyOfRange(in.bytes, from, in.position()));
     }
 
     private List<byte[]> elements(int type) {

@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.data.rdb;
 
 import java.util.Collection;
+import org.clusterarium.embeddednode.data.keyspace.ArrayValue;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.ListValue;
@@ -37,6 +38,7 @@ final class ValueWriter {
             case HASH -> typeOf((HashValue) value);
             case ZSET -> RdbFormat.TYPE_ZSET;
             case STREAM -> RdbFormat.TYPE_STREAM_2;
+            case ARRAY -> RdbFormat.TYPE_ARRAY;
         };
     }
 
@@ -67,6 +69,8 @@ final class ValueWriter {
             });
         } else if (value instanceof StreamValue stream) {
             writeStream(stream);
+        } else if (value instanceof ArrayValue array) {
+            out.writeRaw(array.body(), 0, array.body().length);
         } else {
             throw new IllegalArgumentException("no RDB form of " + value.type());
         }

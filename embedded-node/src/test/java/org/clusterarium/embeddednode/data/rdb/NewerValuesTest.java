@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arrays of Redis 8.8, and forms of values that no server has yet. */
 class NewerValuesTest {
@@ -32,14 +34,19 @@ class NewerValuesTest {
     }
 
     @Test
-    void theNodeNamesTheArrayThatItCannotLoad() {
-        // REDIS0014, the array "seats", the end, and no checksum
-        byte[] file = HexFormat.of()
-                .parseHex("524544495330303134" + "1c057365617473" + "010000030137" + "ff" + "00".repeat(8));
+    void anArrayIsKeptAsItIsAndHasNoOlderForm() {
+        byte[] array = payload("1c 01 00 00 03 c0 07", 14);
+        assertThat(DumpPayload.of(DumpPayload.read(array, DumpVectors.VALUES), true))
+                .isEqualTo(array);
+        assertThatThrownBy(() -> PortableValue.of(array, version -> version <= 13))
+                .hasMessageContaining("no older form");
+    }
 
-        assertThatThrownBy(() -> RdbReader.read(file, DumpVectors.VALUES, (db, key, value, expiry) -> {}))
-                .hasMessage("Key seats is an array, which the Java node cannot store")
-                .matches(refusal -> ((RdbFormatException) refusal).kind() == RdbFormatException.Kind.NEWER);
+    @ParameterizedTest
+    @ValueSource(strings = {"1c 00 00", "1c 02 00 00 03 01 37", "1c 01 00 00 04 01 37"})
+    void anEmptyOrDamagedArrayIsRefused(String hex) {
+        assertThatThrownBy(() -> DumpPayload.read(payload(hex, 14), DumpVectors.VALUES))
+                .isInstanceOf(RdbFormatException.class);
     }
 
     @Test
