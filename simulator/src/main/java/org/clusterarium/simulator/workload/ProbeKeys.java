@@ -1,7 +1,7 @@
 package org.clusterarium.simulator.workload;
 
-import java.nio.charset.StandardCharsets;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.HashTags;
 import org.clusterarium.model.topology.SlotRange;
 
 /** One key for every hash slot, and an order of slots in which every stretch covers the whole range evenly. */
@@ -9,27 +9,11 @@ public final class ProbeKeys {
     /** Odd, near 16384 divided by the golden ratio: consecutive slots are far apart and every slot has its turn. */
     private static final int STRIDE = 10_127;
 
-    private static final String[] KEYS = find();
-
     private ProbeKeys() {}
-
-    private static String[] find() {
-        String[] keys = new String[HashSlot.COUNT];
-        int missing = HashSlot.COUNT;
-        for (int i = 0; missing > 0; i++) {
-            String key = "probe:{" + Integer.toString(i, Character.MAX_RADIX) + "}";
-            int slot = HashSlot.of(key.getBytes(StandardCharsets.US_ASCII));
-            if (keys[slot] == null) {
-                keys[slot] = key;
-                missing--;
-            }
-        }
-        return keys;
-    }
 
     /** The key of a slot. */
     public static String key(int slot) {
-        return KEYS[slot];
+        return "probe:" + HashTags.of(slot);
     }
 
     /** Slot of the n-th write. */

@@ -17,6 +17,13 @@ class ProbeKeysTest {
     }
 
     @Test
+    void theLessonAboutRedirectsNamesTheKeyInTheSlotOfFoo() {
+        assertThat(ProbeKeys.key(12_182))
+                .as("moved-and-ask.md migrates this key by name")
+                .isEqualTo("probe:{43681}");
+    }
+
+    @Test
     void aRoundOfWritesCoversEverySlotOnceAndAShortOneEveryThirdOfTheSlots() {
         BitSet round = new BitSet();
         int[] thirds = new int[3];
