@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.app.operation.run.ConfigurationChange;
 import org.clusterarium.app.operation.run.OperationJournals;
@@ -330,14 +331,15 @@ final class NodeCommands {
         @Override
         PreviewedPlan plan(Surveyed cluster) {
             Set<NodeId> chosen = nodes.stream().map(cluster::node).collect(Collectors.toSet());
+            Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
             String[] setting = words.getLast().split("=", 2);
             return cluster.with(ConfigurationChange.plan(
                     cluster.connection().gateway().watcher(),
                     cluster.picture(),
                     cluster.connection().answers().stream()
-                            .filter(answer -> chosen.isEmpty()
-                                    || chosen.contains(answer.id().orElseThrow()))
+                            .filter(answer -> isMeant.test(answer.id().orElseThrow()))
                             .toList(),
+                    isMeant,
                     setting[0].toLowerCase(Locale.ROOT),
                     setting[1]));
         }

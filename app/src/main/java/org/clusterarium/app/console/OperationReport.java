@@ -205,7 +205,8 @@ final class OperationReport implements OperationListener {
                 texts(state.doubts()).stream()
                         .limit(MAX_DOUBTS)
                         .forEach(doubt -> console.println("Not verified: " + doubt + "."));
-                texts(state.checks()).forEach(check -> console.println("Checked: " + check + "."));
+                texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
+                texts(state.confirmed()).forEach(check -> console.println("Checked: " + check + "."));
             }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
                 console.println("[ERR] Step " + (step.number() + 1) + ": "
@@ -224,7 +225,7 @@ final class OperationReport implements OperationListener {
 
     private static String wayOut(OperationState state) {
         if (!state.losses().isEmpty()) {
-            return "No more slots move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
+            return "No more keys move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
         }
         return state.hasChangedNothing()
                 ? "Nothing was changed."

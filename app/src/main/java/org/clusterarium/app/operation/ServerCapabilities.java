@@ -224,7 +224,7 @@ public final class ServerCapabilities {
                         case SNAPSHOT, APPEND_ONLY_FILE -> PlanObstacle.CANNOT_SAVE;
                         case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
                         case MEMORY -> PlanObstacle.MEMORY_FULL;
-                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE ->
+                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE, AOF_MISSING ->
                             PlanObstacle.WRITES_PAUSED;
                     },
                     node);

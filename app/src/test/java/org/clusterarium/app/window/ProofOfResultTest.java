@@ -135,7 +135,7 @@ class ProofOfResultTest {
 
             assertThat(run("cluster set-config {0} appendonly=yes", servers, List.of()))
                     .isZero();
-            assertThat(commands.out()).contains("[OK]", "CONFIG REWRITE has failed (nodes: 3)");
+            assertThat(commands.out()).contains("[OK]", "Not saved: CONFIG REWRITE has failed (nodes: 3)");
             assertThat(cluster.send(0, "INFO", "persistence").exact())
                     .contains("aof_enabled:1", "aof_rewrite_in_progress:0");
         }
@@ -183,6 +183,32 @@ class ProofOfResultTest {
 
             assertThat(commands.said()).contains("would delete keys", "--evict");
             assertThat(keys(source.address())).isOne();
+        }
+    }
+
+    /** The limit falls after the import has checked the room. */
+    @Test
+    void anImportStopsWhenAMasterEvictsKeys() throws Exception {
+        try (RealCluster cluster = RealCluster.start(3, 0, "--maxmemory-policy", "allkeys-lru");
+                RealRedis source = RealRedis.start("--enable-debug-command", "yes")) {
+            send(source.address(), "DEBUG POPULATE 5000");
+            List<NodeAddress> servers = List.of(cluster.addresses().getFirst(), source.address());
+            CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
+                    () -> run("cluster import {0} --from {1} --throttle 200", servers, List.of()));
+            Eventually.isTrue(
+                    "keys have arrived",
+                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Whole keys && keys.value() > 0);
+            cluster.send(1, "CONFIG", "SET", "maxmemory", "3mb");
+            cluster.send(1, "SETRANGE", "c", "4000000", "x");
+            assertThat(exit.get()).as(commands.said()).isOne();
+            assertThat(commands.said())
+                    .contains("[STOPPED]", cluster.addresses().get(1).hostAndPort() + " has evicted keys");
+            long left = keys(source.address());
+            assertThat(left).isGreaterThan(2_500);
+
+            assertThat(run("cluster resume {0}", servers, List.of())).isOne();
+            assertThat(commands.said()).contains("more keys could be lost");
+            assertThat(keys(source.address())).isEqualTo(left);
         }
     }
 

@@ -11,7 +11,7 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Parameters in which the nodes of one cluster should agree, and do not. */
+/** Parameters in which the nodes of one cluster should agree and do not, or whose value is a risk. */
 public final class ConfigurationCheck {
     /** How many databases a node has in cluster mode; servers that do not know it have one. */
     public static final String DATABASES = "cluster-databases";
@@ -64,6 +64,9 @@ public final class ConfigurationCheck {
 
     private static final String ANNOUNCED_HOST = "replica-announce-ip";
     private static final String ANNOUNCED_PORT = "replica-announce-port";
+
+    /** Test clusters work with this node timeout. The preview of a change warns earlier. */
+    private static final long MIN_NODE_TIMEOUT_MILLIS = 500;
 
     private ConfigurationCheck() {}
 
@@ -134,6 +137,22 @@ public final class ConfigurationCheck {
                 findings.add(new Finding.ConfigurationDiffers(parameter, byValue));
             }
         }
+        if (isCluster) {
+            checkNodeTimeouts(configuration).ifPresent(findings::add);
+        }
         return findings;
+    }
+
+    private static Optional<Finding> checkNodeTimeouts(Map<NodeId, Map<String, String>> configuration) {
+        Map<NodeId, Long> tooShort = new TreeMap<>();
+        configuration.forEach((node, values) -> {
+            long millis = WriteCheck.number(values, "cluster-node-timeout");
+            if (millis > 0 && millis < MIN_NODE_TIMEOUT_MILLIS) {
+                tooShort.put(node, millis);
+            }
+        });
+        return tooShort.values().stream()
+                .min(Long::compare)
+                .map(millis -> new ServerFinding.NodeTimeoutShort(List.copyOf(tooShort.keySet()), millis));
     }
 }

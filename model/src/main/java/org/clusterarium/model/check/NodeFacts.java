@@ -120,6 +120,21 @@ public record NodeFacts(
         return maxMemoryBytes > 0 && usedMemoryBytes >= maxMemoryBytes;
     }
 
+    /** Whether at most a tenth of its {@code maxmemory} is free. */
+    public boolean isNearlyFull() {
+        return NodeInfo.isNearlyFull(usedMemoryBytes, maxMemoryBytes);
+    }
+
+    /** The memory that the node will use when its replication backlog has its full size. */
+    public long bytesWithFullBacklog() {
+        return usedMemoryBytes + copies.unfilledBacklogBytes();
+    }
+
+    /** Whether this master refuses writes with this value of {@code min-replicas-to-write}. */
+    public boolean lacksReplicas(long wanted) {
+        return goodReplicas >= 0 && goodReplicas < wanted;
+    }
+
     /** Whether the server is older than Redis 7.0, or has not told its version. Such servers apply more of their limits to replication. */
     public boolean isBefore7() {
         return ReportedVersion.named(version)

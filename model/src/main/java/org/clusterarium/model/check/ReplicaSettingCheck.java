@@ -3,7 +3,9 @@ package org.clusterarium.model.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -30,8 +32,10 @@ public final class ReplicaSettingCheck {
             List<NodeId> replicas =
                     merged.replicasOf(master.id()).stream().map(ClusterNode::id).toList();
             if (!replicas.isEmpty()) {
-                check.checkLogins(
-                        Stream.concat(Stream.of(master.id()), replicas.stream()).toList());
+                List<NodeId> shard =
+                        Stream.concat(Stream.of(master.id()), replicas.stream()).toList();
+                check.checkLogins(shard);
+                shard.forEach(check::checkBacklog);
                 check.checkMaster(master.id());
                 replicas.forEach(replica -> check.checkReplica(replica, master.id()));
             }
@@ -49,6 +53,18 @@ public final class ReplicaSettingCheck {
             if (!refusing.isEmpty()) {
                 findings.add(new ServerFinding.ReplicaLoginRefused(node, refusing));
             }
+        }
+    }
+
+    /** A cache lives at its limit, so there only a backlog counts that takes nearly all of it. A node that refuses writes has a finding already. */
+    private void checkBacklog(NodeId node) {
+        NodeFacts facts = observation.factsOf(node);
+        long limit = facts.maxMemoryBytes();
+        long backlog = bytes(node, BACKLOG);
+        boolean willFill = limit > 0 && !facts.isNearlyFull() && facts.bytesWithFullBacklog() >= limit;
+        if ((willFill || NodeInfo.isNearlyFull(backlog, limit))
+                && !facts.obstacles().contains(WriteObstacle.MEMORY)) {
+            findings.add(new ServerFinding.BacklogFillsMemory(node, backlog, limit));
         }
     }
 

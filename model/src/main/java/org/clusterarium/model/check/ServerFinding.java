@@ -180,6 +180,25 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("AofRewriteFailed")
     record AofRewriteFailed(NodeId node) implements ServerFinding {}
 
+    /** The server has {@code appendonly yes}, but has not begun to write its first append-only file. It would start empty. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("AofMissing")
+    record AofMissing(NodeId node) implements ServerFinding {}
+
+    /** The replication backlog counts for {@code maxmemory}. At its full size it leaves too little room for the keys. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("BacklogFillsMemory")
+    record BacklogFillsMemory(NodeId node, long backlogBytes, long maxMemoryBytes) implements ServerFinding {}
+
+    /** These nodes suspect another node after a usual pause, such as a fork. The time is the lowest {@code cluster-node-timeout} among them. */
+    @Judgement(area = Area.CONFIGURATION, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("NodeTimeoutShort")
+    record NodeTimeoutShort(List<NodeId> nodes, long millis) implements ServerFinding {
+        public NodeTimeoutShort {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Finding.Remedy.REPAIR)
     @WireName("HostnamesMissing")

@@ -29,16 +29,14 @@ public final class WriteCheck {
     /** Among the settings of a node that a migration has made read-only: "true" if it has refused a write lately, else "false". Absent for other nodes. */
     public static final String READ_ONLY_AND_WRITTEN = "migration-denies-writes";
 
-    /** From this share of {@code maxmemory} on, a server is almost full. */
-    private static final double ALMOST_FULL = 0.9;
-
     /** What says nothing about writes, or more than that. */
     private static final Set<WriteObstacle> NO_REFUSALS = Set.of(
             WriteObstacle.CLIENTS_WAIT,
             WriteObstacle.CONNECTIONS,
             WriteObstacle.LOADING,
             WriteObstacle.UNTOLD,
-            WriteObstacle.AOF_REWRITE);
+            WriteObstacle.AOF_REWRITE,
+            WriteObstacle.AOF_MISSING);
 
     /** Errors that a server gives to every client. */
     private static final Set<TroubleKind> OF_ALL_CLIENTS =
@@ -134,6 +132,9 @@ public final class WriteCheck {
         if (facts.obstacles().contains(WriteObstacle.AOF_REWRITE)) {
             findings.add(new ServerFinding.AofRewriteFailed(node));
         }
+        if (facts.obstacles().contains(WriteObstacle.AOF_MISSING)) {
+            findings.add(new ServerFinding.AofMissing(node));
+        }
     }
 
     private void checkMaster(NodeId master, NodeFacts facts) {
@@ -149,8 +150,7 @@ public final class WriteCheck {
         if (refusals.contains(WriteObstacle.MEMORY)) {
             findings.add(new Finding.MemoryFull(master, facts.usedMemoryBytes()));
         } else if ("noeviction".equals(observation.settingsOf(master).get("maxmemory-policy"))
-                && facts.maxMemoryBytes() > 0
-                && facts.usedMemoryBytes() >= facts.maxMemoryBytes() * ALMOST_FULL) {
+                && facts.isNearlyFull()) {
             findings.add(new Finding.MemoryAlmostFull(master, facts.usedMemoryBytes(), facts.maxMemoryBytes()));
         }
     }
@@ -167,7 +167,7 @@ public final class WriteCheck {
         if ("no".equals(settings.get(ON_SNAPSHOT_ERROR)) || "".equals(settings.get(ConfigurationCheck.SAVE))) {
             all.remove(WriteObstacle.SNAPSHOT);
         }
-        if (facts.goodReplicas() >= 0 && facts.goodReplicas() < wantedReplicas(settings)) {
+        if (facts.lacksReplicas(wantedReplicas(settings))) {
             all.add(WriteObstacle.REPLICAS);
         }
         return all;

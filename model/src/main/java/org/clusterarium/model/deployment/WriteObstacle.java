@@ -21,5 +21,7 @@ public enum WriteObstacle {
     /** INFO is denied to this user: any of the others may be the case. */
     UNTOLD,
     /** The last rewrite of the append-only file failed. Writes go on, but the file may be missing. */
-    AOF_REWRITE
+    AOF_REWRITE,
+    /** The server has keys, and the first rewrite after {@code appendonly yes} has not begun. Writes go on, but there is no file. */
+    AOF_MISSING
 }

@@ -77,8 +77,16 @@ public final class HealthJudge {
     /** How long to wait between two close looks, in microseconds of wall time. */
     public long pauseMicros(DeploymentSnapshot now, HealthState state, Deployment deployment) {
         boolean isCalm = state == HealthState.HEALTHY
-                && deployment.remote().filter(RemoteConnection::isMigrating).isEmpty();
+                && deployment.remote().filter(RemoteConnection::isMigrating).isEmpty()
+                && !hasReader();
         return !isUpToDate(now) ? REST_MICROS : isCalm ? CALM_MICROS : AGAIN_MICROS;
+    }
+
+    /** A migration in another process can make its source read-only at any time, and only a close look shows that. */
+    private boolean hasReader() {
+        return latest().stream()
+                .flatMap(last -> last.survey().observation().facts().values().stream())
+                .anyMatch(facts -> facts.copies().hasReader());
     }
 
     /**

@@ -131,7 +131,27 @@ public final class OperationState {
                 .map(OperationEvent.Verified::result)
                 .filter(result -> result.outcome() != Verification.Outcome.PASSED)
                 .map(Verification::what);
-        return Stream.concat(doubted, unchecked).distinct().toList();
+        Stream<Reason> unreached = Stream.of(operation.plan().unreached())
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> Reason.of(PlanObstacle.CHECK_UNREACHED, nodes));
+        return Stream.of(unreached, doubted, unchecked)
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    /** Those {@link #checks} which say that a new value is not in the configuration file of some nodes. */
+    public List<Reason> unsaved() {
+        return checks().stream()
+                .filter(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE
+                        || check.what() == PlanObstacle.CHECKED_REWRITE_SKIPPED)
+                .toList();
+    }
+
+    /** The {@link #checks} without {@link #unsaved}. */
+    public List<Reason> confirmed() {
+        List<Reason> unsaved = unsaved();
+        return checks().stream().filter(check -> !unsaved.contains(check)).toList();
     }
 
     /** What the checks have found missing. No roll-back brings it back. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -22,12 +23,9 @@ public final class SettingTrial {
     /** Servers act on some options only in a task that runs once per second. */
     public static final long WATCH_MILLIS = 1_200;
 
-    /** Above this part of its limit, a node evicts keys with any value of the option. */
-    private static final double NEARLY_FULL = 0.9;
-
-    /** Clients cause the first two. The last can be left from an earlier attempt, and stops no write. */
-    private static final Set<WriteObstacle> NOT_FROM_OPTIONS =
-            Set.of(WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED, WriteObstacle.AOF_REWRITE);
+    /** Clients cause the first two. The others stop no write, and the step waits for the append-only file itself. */
+    private static final Set<WriteObstacle> NOT_FROM_OPTIONS = Set.of(
+            WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED, WriteObstacle.AOF_REWRITE, WriteObstacle.AOF_MISSING);
 
     private final boolean tookWrites;
     private final NodeReply before;
@@ -70,16 +68,14 @@ public final class SettingTrial {
                 .findFirst()
                 .map(value -> ConfigValue.bytes(value.exact()).orElse(0))
                 .orElse(0L);
-        boolean lacksReplicas = info.master() && info.goodReplicas() >= 0 && info.goodReplicas() < wanted;
+        boolean lacksReplicas = info.master() && NodeFacts.of(info, false).lacksReplicas(wanted);
         return replies.getFirst().isOk() && !lacksReplicas;
     }
 
-    /** A replica usually evicts nothing, however full it is. */
+    /** A nearly full master evicts keys with any value of the option. A replica usually evicts nothing, however full it is. */
     private boolean wasFull() {
-        long limit = number(before, "maxmemory");
-        return NodeInfo.parse(before.exact()).master()
-                && limit > 0
-                && number(before, "used_memory") > limit * NEARLY_FULL;
+        NodeInfo info = NodeInfo.parse(before.exact());
+        return info.master() && NodeInfo.isNearlyFull(info.usedMemoryBytes(), info.maxMemoryBytes());
     }
 
     private long rise(NodeReply now, String field) {

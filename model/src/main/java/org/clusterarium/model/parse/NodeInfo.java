@@ -51,6 +51,7 @@ public record NodeInfo(
         Set<String> histories,
         CopyFigures copies,
         long clients) {
+    private static final double NEARLY_FULL = 0.9;
     private static final String NO_HISTORY = "0".repeat(40);
 
     public NodeInfo {
@@ -96,6 +97,15 @@ public record NodeInfo(
                 info.number("connected_clients").orElse(0));
     }
 
+    /**
+     * Whether at most a tenth of a limit is free, such as of {@code maxmemory} or {@code maxclients}.
+     *
+     * @param limit in the unit of {@code used}; 0 for no limit
+     */
+    public static boolean isNearlyFull(long used, long limit) {
+        return limit > 0 && used >= limit * NEARLY_FULL;
+    }
+
     /** Distance of a replica from its master's offset in bytes, never negative; the two were read at slightly different moments. */
     public OptionalLong lagBehind(long masterOffset) {
         return master ? OptionalLong.empty() : OptionalLong.of(Math.max(0, masterOffset - replicationOffset));
@@ -110,8 +120,6 @@ public record NodeInfo(
 
     /** Finds in INFO why a server may refuse writes. */
     static final class WriteObstacles {
-        private static final double ALMOST_FULL = 0.9;
-
         private WriteObstacles() {}
 
         static Set<WriteObstacle> of(InfoReply info) {
@@ -131,6 +139,9 @@ public record NodeInfo(
             }
             if (is(info, "aof_enabled", "1") && is(info, "aof_last_bgrewrite_status", "err")) {
                 all.add(WriteObstacle.AOF_REWRITE);
+            } else if (is(info, "aof_rewrite_scheduled", "1") && is(info, "aof_current_size", "0") && info.keys() > 0) {
+                // any rewrite waits for a BGSAVE, but only before the first one is the size 0
+                all.add(WriteObstacle.AOF_MISSING);
             }
             // only there if some are wanted
             if (info.number("min_slaves_good_slaves").orElse(1) == 0) {
@@ -167,7 +178,7 @@ public record NodeInfo(
             long taken = info.number("connected_clients").orElse(0)
                     + info.number("connected_slaves").orElse(0)
                     + info.number("cluster_connections").orElse(0);
-            return most > 0 && taken >= most * ALMOST_FULL;
+            return isNearlyFull(taken, most);
         }
 
         private static boolean is(InfoReply info, String field, String value) {
@@ -184,10 +195,16 @@ public record NodeInfo(
      * @param receivedBytes of the copy that this replica is receiving or loading
      * @param linkDownSeconds for how long this replica has had no link to its master; 0 while it has one, or never had
      * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none
+     * @param hasReader whether a program without a port reads its replication stream, as a migration does
      */
     public record CopyFigures(
-            long started, long overflows, long receivedBytes, long linkDownSeconds, long unfilledBacklogBytes) {
-        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0, 0);
+            long started,
+            long overflows,
+            long receivedBytes,
+            long linkDownSeconds,
+            long unfilledBacklogBytes,
+            boolean hasReader) {
+        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0, 0, false);
 
         static CopyFigures of(InfoReply info) {
             return new CopyFigures(
@@ -202,7 +219,9 @@ public record NodeInfo(
                                     0,
                                     info.number("repl_backlog_size").orElse(0)
                                             - info.number("repl_backlog_histlen")
-                                                    .orElse(0)));
+                                                    .orElse(0)),
+                    info.number("connected_slaves").orElse(0)
+                            > info.connectedReplicas().size());
         }
     }
 }

@@ -26,27 +26,42 @@ import org.clusterarium.model.topology.SlotSet;
  * @param madeFor the cluster as it was when the plan was made
  * @param nodes every node of that cluster and every newcomer, in order of id
  * @param balance why slots move, where a load is shared among masters
+ * @param unreached nodes that should change too, but have no step because they could not be asked
  */
 public record Plan(
         PlanKind kind,
         DeploymentIdentity madeFor,
         List<PlannedNode> nodes,
         List<PlanStep> steps,
-        Optional<Balance> balance) {
+        Optional<Balance> balance,
+        List<NodeId> unreached) {
     public Plan {
         nodes = nodes.stream()
                 .sorted(java.util.Comparator.comparing(PlannedNode::id))
                 .toList();
         steps = List.copyOf(steps);
+        unreached = List.copyOf(unreached);
     }
 
     /** A plan that shares no load. */
     public Plan(PlanKind kind, DeploymentIdentity madeFor, List<PlannedNode> nodes, List<PlanStep> steps) {
-        this(kind, madeFor, nodes, steps, Optional.empty());
+        this(kind, madeFor, nodes, steps, Optional.empty(), List.of());
     }
 
     Plan because(Balance why) {
-        return new Plan(kind, madeFor, nodes, steps, Optional.of(why));
+        return new Plan(kind, madeFor, nodes, steps, Optional.of(why), unreached);
+    }
+
+    /**
+     * The same plan with these nodes as {@link #unreached}.
+     *
+     * @throws RefusedException if only these nodes are left to change
+     */
+    public Plan missing(List<NodeId> silent) {
+        if (isEmpty() && !silent.isEmpty()) {
+            throw new RefusedException(PlanObstacle.ONLY_UNREACHED, silent);
+        }
+        return new Plan(kind, madeFor, nodes, steps, balance, silent);
     }
 
     /** This plan, after the steps of another one for the same cluster. */
@@ -58,7 +73,8 @@ public record Plan(
                 madeFor,
                 List.copyOf(all.values()),
                 Stream.concat(first.steps.stream(), steps.stream()).toList(),
-                balance);
+                balance,
+                unreached);
     }
 
     /** The same plan, in which changes of options leave the configuration files as they are. */
@@ -77,7 +93,7 @@ public record Plan(
         List<PlanStep> changed = steps.stream()
                 .map(step -> step instanceof PlanStep.Configure set ? change.apply(set) : step)
                 .toList();
-        return new Plan(kind, madeFor, nodes, changed, balance);
+        return new Plan(kind, madeFor, nodes, changed, balance, unreached);
     }
 
     public Optional<PlannedNode> node(NodeId id) {
@@ -106,7 +122,7 @@ public record Plan(
                         .filter(target -> move.slots().minus(target.slots()).isEmpty())
                         .isPresent());
         return movesOnly && haveArrived && !moves().isEmpty()
-                ? new Plan(kind, madeFor, nodes, List.of(), balance)
+                ? new Plan(kind, madeFor, nodes, List.of(), balance, unreached)
                 : this;
     }
 

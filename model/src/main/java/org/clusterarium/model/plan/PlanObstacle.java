@@ -229,18 +229,24 @@ public enum PlanObstacle {
     LOSS_REPEATS(
             "The move does not go on, because more keys could be lost: {0}. Roll it back or leave it, and remove the cause"),
     CHECK_TWO_VALUES("keys ({0}) stay on {1}, because {2} has other values for them. cluster check --deep names them"),
+    CHECK_UNREACHED("these nodes could not be asked, and have not got the new value: {0}"),
     HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
     IMPORT_EVICTS(
             "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
+    IMPORT_EVICTED("{0} has evicted keys ({1}) during the import. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
     CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),
+    CHECKED_REWRITE_SKIPPED(
+            "CONFIG REWRITE was skipped (nodes: {0}), because the append-only file has failed or is not written yet. A restart brings the old value back there"),
     HEIR_TOO_SMALL(
             "Replica {0} has a maxmemory of {1} MB, but its master uses {2} MB. As a master it would delete keys or refuse writes. Raise its maxmemory"),
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),
     ONLY_FOR_LABS("Mode LAB is only for labs on this computer"),
     NO_SENTINEL("No Sentinel answers"),
     NO_SUCH_OPTION("No server has an option {0}"),
+    ONLY_UNREACHED(
+            "Nothing was changed. These nodes cannot be asked for their value, and no other node needs the change: {0}"),
     MASTER_UNNAMED("Name the master; the Sentinels watch {0}"),
     NOT_WATCHED("No Sentinel watches a master with the name {0}. They watch: {1}"),
     WATCHED_TWICE(

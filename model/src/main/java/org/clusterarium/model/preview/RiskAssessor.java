@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -36,9 +37,6 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Looks for what can go wrong with a plan; the worst comes first. */
 final class RiskAssessor {
-    /** Above this part of {@code maxmemory} a node has little left for its buffers and its growth. */
-    static final double LITTLE_HEADROOM = 0.9;
-
     /** A slot with so many bytes, and so many times the average, holds a big key or very many. */
     private static final long HEAVY_BYTES = 64 << 20;
 
@@ -186,7 +184,7 @@ final class RiskAssessor {
         incoming.forEach((node, bytes) -> {
             NodeFacts facts = picture.factsOf(node);
             long used = facts.usedMemoryBytes() + bytes;
-            if (bytes > 0 && facts.maxMemoryBytes() > 0 && used > facts.maxMemoryBytes() * LITTLE_HEADROOM) {
+            if (bytes > 0 && NodeInfo.isNearlyFull(used, facts.maxMemoryBytes())) {
                 risks.add(new Risk.Memory(node, used, facts.maxMemoryBytes(), isGuess));
             }
         });

@@ -4,7 +4,7 @@ package org.clusterarium.model.preview;
 public enum SettingEffect {
     /** The program does not know what this option or value does. */
     NOT_EXAMINED(Risk.Level.LOW),
-    /** The node does not answer, and keeps its value. */
+    /** The node cannot be asked, and keeps its value. */
     NOT_REACHED(Risk.Level.MEDIUM),
     /** The master uses more than the limit. It evicts keys, or refuses writes. */
     MEMORY_FULL(Risk.Level.HIGH),

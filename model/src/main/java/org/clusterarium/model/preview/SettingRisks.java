@@ -11,6 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
@@ -43,10 +44,7 @@ final class SettingRisks {
                         .ifPresent(effect -> nodes.computeIfAbsent(
                                         Map.entry(effect, step.parameter()), first -> new ArrayList<>())
                                 .add(step.node())));
-        List<NodeId> silent = picture.topology().nodes().stream()
-                .filter(node -> node.isMember() && !picture.facts().containsKey(node.id()))
-                .map(ClusterNode::id)
-                .toList();
+        List<NodeId> silent = plan.unreached();
         judge.steps()
                 .limit(silent.isEmpty() ? 0 : 1)
                 .forEach(step -> nodes.put(Map.entry(SettingEffect.NOT_REACHED, step.parameter()), silent));
@@ -140,16 +138,16 @@ final class SettingRisks {
             return Optional.empty();
         } else if (facts.usedMemoryBytes() >= limit) {
             return Optional.of(full(node));
-        } else if (facts.usedMemoryBytes() + facts.copies().unfilledBacklogBytes() >= limit) {
+        } else if (facts.bytesWithFullBacklog() >= limit) {
             return Optional.of(SettingEffect.BACKLOG_FILLS);
         }
-        return when(facts.usedMemoryBytes() > limit * RiskAssessor.LITTLE_HEADROOM, SettingEffect.MEMORY_TIGHT);
+        return when(NodeInfo.isNearlyFull(facts.usedMemoryBytes(), limit), SettingEffect.MEMORY_TIGHT);
     }
 
     private Optional<SettingEffect> backlog(ClusterNode node, long size, PlanStep.Configure step) {
         NodeFacts facts = picture.factsOf(node.id());
         long growth = size - ConfigValue.bytes(step.before()).orElse(0);
-        long used = facts.usedMemoryBytes() + facts.copies().unfilledBacklogBytes() + growth;
+        long used = facts.bytesWithFullBacklog() + growth;
         if (growth > 0 && facts.maxMemoryBytes() > 0 && used >= facts.maxMemoryBytes()) {
             return Optional.of(SettingEffect.BACKLOG_FILLS);
         }
@@ -162,9 +160,7 @@ final class SettingRisks {
 
     /** A node that evicts stays just below its limit, so it counts as full a little earlier. */
     private Optional<SettingEffect> policy(ClusterNode node, String policy, String before) {
-        NodeFacts facts = picture.factsOf(node.id());
-        boolean isFull = facts.maxMemoryBytes() > 0
-                && facts.usedMemoryBytes() > facts.maxMemoryBytes() * RiskAssessor.LITTLE_HEADROOM;
+        boolean isFull = picture.factsOf(node.id()).isNearlyFull();
         boolean evictsMore =
                 before.equals(NO_EVICTION) || before.startsWith("volatile") && policy.startsWith("allkeys");
         if (isFull && (evictsMore || policy.equals(NO_EVICTION))) {

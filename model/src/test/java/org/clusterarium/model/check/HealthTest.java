@@ -45,6 +45,7 @@ class HealthTest {
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
             AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused
+            AofMissing BacklogFillsMemory NodeTimeoutShort
             """,
             HealthState.MAINTENANCE,
             """

@@ -98,6 +98,56 @@ class ReplicaSettingCheckTest {
         assertThat(check(failed + 0, Map.of(), Map.of())).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1, true", "247, 1, false", "0, 0, false"})
+    void onlyTheFirstRewriteThatWaitsIsARisk(long aofBytes, long keys, boolean isFound) {
+        String info =
+                "7.0.15\r\naof_enabled:1\r\naof_rewrite_scheduled:1\r\naof_current_size:%d\r\ndb0:keys=%d,expires=0"
+                        .formatted(aofBytes, keys);
+        assertThat(check(info, Map.of(), Map.of()).contains(new ServerFinding.AofMissing(id(0))))
+                .isEqualTo(isFound);
+        assertThat(WriteCheck.refusals(facts(info), Map.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "the backlog will not fit,        800,  100,  1000, 0,    true",
+        "it has displaced all keys,       800,  1100, 1000, 1000, true",
+        "it fits only without the keys,   2000, 1500, 1000, 100,  true",
+        "it fits,                         2000, 1500, 1000, 900,  false",
+        "a cache lives at its limit,      2000, 1990, 100,  0,    false",
+        "there is no limit,               0,    100,  1000, 0,    false"
+    })
+    void theBacklogCountsForMaxmemory(String state, long limit, long used, long backlog, long filled, boolean isFound) {
+        String info = String.join(
+                "\r\n",
+                "7.0.15",
+                "maxmemory_policy:allkeys-lru",
+                "maxmemory:" + limit,
+                "used_memory:" + used,
+                "repl_backlog_active:1",
+                "repl_backlog_size:" + backlog,
+                "repl_backlog_histlen:" + filled);
+        Map<String, String> settings = Map.of("repl-backlog-size", Long.toString(backlog));
+        assertThat(check(info, settings, settings))
+                .as(state)
+                .isEqualTo(
+                        isFound
+                                ? List.of(
+                                        new ServerFinding.BacklogFillsMemory(id(0), backlog, limit),
+                                        new ServerFinding.BacklogFillsMemory(id(3), backlog, limit))
+                                : List.of());
+    }
+
+    @Test
+    void aNodeTimeoutBelowHalfASecondIsARisk() {
+        Map<String, String> tooShort = Map.of("cluster-node-timeout", "499");
+        Map<String, String> ofTests = Map.of("cluster-node-timeout", "500");
+        assertThat(check("7.0.15", tooShort, tooShort))
+                .containsExactly(new ServerFinding.NodeTimeoutShort(List.of(id(0), id(3)), 499));
+        assertThat(check("7.0.15", ofTests, ofTests)).isEmpty();
+    }
+
     private Map<String, String> before6(String sent, String wanted) {
         return settings(
                 texts("masterauth", sent),

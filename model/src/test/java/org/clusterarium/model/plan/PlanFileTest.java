@@ -169,7 +169,12 @@ class PlanFileTest {
                 List.of(new Balance.Load(id(1), 9, 4, 5)),
                 List.of(new MoveReason(id(1), id(50), MoveReason.Cause.HOT_SLOT, 866, 31)));
         return new Plan(
-                PlanKind.UNDO, new DeploymentIdentity(List.of(id(1)), 9, -5), nodes, steps, Optional.of(balance));
+                PlanKind.UNDO,
+                new DeploymentIdentity(List.of(id(1)), 9, -5),
+                nodes,
+                steps,
+                Optional.of(balance),
+                List.of(id(2)));
     }
 
     private static String text(Plan plan) throws IOException {

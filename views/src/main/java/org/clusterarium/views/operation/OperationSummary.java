@@ -112,9 +112,11 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
         return phase() == OperationPhase.DONE || phase() == OperationPhase.CANCELLED;
     }
 
-    /** Whether all steps are done, but the servers have not confirmed the result. */
+    /** Whether all steps are done, but the servers have not confirmed the result, or have not saved it. */
     boolean isInDoubt() {
-        return phase() == OperationPhase.DONE && !progress.state().isVerified();
+        OperationState state = progress.state();
+        return phase() == OperationPhase.DONE
+                && (!state.isVerified() || !state.unsaved().isEmpty());
     }
 
     /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner. */

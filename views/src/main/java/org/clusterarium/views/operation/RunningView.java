@@ -3,9 +3,7 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -20,9 +18,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -114,8 +110,8 @@ final class RunningView extends VBox {
         OperationPhase now = operation.phase();
         boolean isInDoubt = operation.isInDoubt();
         Tone tone = isInDoubt ? Tone.WARN : tone(now);
-        phase.setText(
-                words.get(isInDoubt ? "phase.unverified" : "phase." + now.name().toLowerCase(Locale.ROOT)));
+        String doubt = operation.progress().state().isVerified() ? "unsaved" : "unverified";
+        phase.setText(words.get("phase." + (isInDoubt ? doubt : now.name().toLowerCase(Locale.ROOT))));
         phase.setTone(tone);
         title.setText(words.kind(plan));
         bar.setProgress(operation.fraction());
@@ -247,20 +243,15 @@ final class RunningView extends VBox {
     }
 
     private List<HBox> verification(OperationWords words, OperationState state) {
-        // a value that was not saved is set all the same, but must not hide among the good news
-        Map<Boolean, List<Reason>> isUnsaved = state.checks().stream()
-                .collect(Collectors.partitioningBy(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE));
         List<HBox> all = new ArrayList<>();
-        if (state.isVerified()) {
-            String checks = words.reasons(isUnsaved.getOrDefault(false, List.of()));
-            all.add(note(Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", checks)));
-        } else {
-            all.add(warning(
-                    words.get("running.unverified", words.reason(state.doubts().getFirst()))));
+        state.doubts().stream()
+                .limit(1)
+                .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
+        state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
+        if (all.isEmpty()) {
+            all.add(note(
+                    Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", words.reasons(state.confirmed()))));
         }
-        isUnsaved
-                .getOrDefault(true, List.of())
-                .forEach(failed -> all.add(warning(words.get("running.unsaved", words.reason(failed)))));
         return all;
     }
 

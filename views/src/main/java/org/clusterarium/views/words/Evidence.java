@@ -97,6 +97,9 @@ public final class Evidence {
             case ServerFinding.ReplicaEpochOld f -> List.of(f.replica(), f.master());
             case ServerFinding.BusPortClosed f -> List.of(f.node());
             case ServerFinding.AofRewriteFailed f -> List.of(f.node());
+            case ServerFinding.AofMissing f -> List.of(f.node());
+            case ServerFinding.BacklogFillsMemory f -> List.of(f.node());
+            case ServerFinding.NodeTimeoutShort f -> f.nodes();
             case ServerFinding.HostnamesMissing f -> f.nodes();
             case ServerFinding.ClientsAlmostFull f -> List.of(f.node());
             case ServerFinding.ReplicaMissing f -> List.of();

@@ -289,6 +289,10 @@ public final class FindingWords {
                 of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
             case ServerFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
             case ServerFinding.AofRewriteFailed f -> of(node(f.node()));
+            case ServerFinding.AofMissing f -> of(node(f.node()));
+            case ServerFinding.BacklogFillsMemory f ->
+                of(node(f.node()), quantities.bytes(f.backlogBytes()), quantities.bytes(f.maxMemoryBytes()));
+            case ServerFinding.NodeTimeoutShort f -> of(nodes(f.nodes()), f.millis());
             case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));
             case ServerFinding.ClientsAlmostFull f -> of(node(f.node()));
             case ServerFinding.ImportRepeats f ->

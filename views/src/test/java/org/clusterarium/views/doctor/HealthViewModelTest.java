@@ -10,16 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.AnswerTimes;
@@ -119,6 +123,28 @@ class HealthViewModelTest {
         port.showing(SampleOperations.survey(moment.snapshot().get()));
         health.pulse(HealthJudge.AGAIN_MICROS);
         assertThat(state()).isEqualTo(HealthState.HEALTHY);
+    }
+
+    @Test
+    void theSourceOfAMigrationInAnotherProcessIsLookedAtOften() {
+        ClusterSurvey usual = withMinimalReplicas("0");
+        ClusterObservation seen = usual.observation();
+        Map<NodeId, NodeFacts> facts = new TreeMap<>(seen.facts());
+        facts.put(
+                SampleDeployment.HOST01_6381,
+                NodeFacts.of(
+                        NodeInfo.parse("connected_slaves:1\r\nslave0:ip=10.0.0.9,port=65536,state=online\r\n"), false));
+        port.showing(new ClusterSurvey(
+                usual.timeMicros(),
+                new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),
+                usual.picture(),
+                usual.holdings(),
+                usual.troubles()));
+        watch(SampleDeployment.START);
+        health.pulse(FRAME);
+        assertThat(state()).isEqualTo(HealthState.HEALTHY);
+        health.pulse(HealthJudge.AGAIN_MICROS);
+        assertThat(port.asked()).hasSize(2);
     }
 
     @Test

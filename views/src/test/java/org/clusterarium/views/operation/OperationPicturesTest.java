@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -21,7 +22,9 @@ import javafx.stage.Window;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -43,6 +46,8 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes pictures of the window while something is staged, runs, failed or was left, for people to look at. */
 @Tag("slow")
@@ -170,6 +175,30 @@ class OperationPicturesTest {
             strip().applyCss();
             assertThat(((Labeled) strip().lookup("#operation-phase")).getText()).isEqualTo("DONE, NOT VERIFIED");
             assertThat(strip().lookupAll(".operation-line")).isNotEmpty();
+            assertThat(strip().lookupAll("*:ok")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CHECKED_NO_REWRITE", "CHECKED_REWRITE_SKIPPED"})
+    void aValueThatIsNotSavedHasNothingGreen(PlanObstacle rewrite) {
+        picture("operation-unsaved-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
+            window.staged()
+                    .stage(ConfigurationPlanner.plan(
+                            SampleOperations.survey(window.moment().snapshot().get())
+                                    .picture(),
+                            "hz",
+                            "20",
+                            new TreeMap<>(Map.of(HOST01_6381, "10"))));
+            window.operations().apply();
+            port.happens(
+                    new OperationEvent.Begun(0),
+                    new OperationEvent.Verified(0, Verification.passed(rewrite, 1L)),
+                    new OperationEvent.Verified(0, Verification.passed(PlanObstacle.CHECKED_SETTINGS)),
+                    new OperationEvent.Done(0));
+            window.operations().running().pulse(1_000_000);
+            strip().applyCss();
+            assertThat(((Labeled) strip().lookup("#operation-phase")).getText()).isEqualTo("DONE, NOT SAVED");
             assertThat(strip().lookupAll("*:ok")).isEmpty();
         });
     }

@@ -72,7 +72,8 @@ class PlanWordsTest {
                         new DeploymentIdentity(List.of(), 0, 0),
                         List.of(),
                         List.of(new PlanStep.MoveSlots(move)),
-                        Optional.of(new Balance(measure, loads, List.of(new MoveReason(NODE, other, cause, 866, 31)))));
+                        Optional.of(new Balance(measure, loads, List.of(new MoveReason(NODE, other, cause, 866, 31)))),
+                        List.of());
                 String why = words.why(plan, move).orElseThrow();
                 assertThat(why).contains("01:6381").doesNotContain("{", "why.");
                 if (named) {

@@ -221,7 +221,9 @@ public final class OperationRun implements AutoCloseable {
                 .filter(StepAdvice::isOpen)
                 .map(StepAdvice::resumeAs)
                 .toList();
-        if (!state.losses().isEmpty() && steps.stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
+        if (!state.losses().isEmpty()
+                && steps.stream()
+                        .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys)) {
             throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
         }
         ClusterTopology now = MergedView.of(views);

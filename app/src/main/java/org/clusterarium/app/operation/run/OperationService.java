@@ -139,6 +139,8 @@ public final class OperationService implements SessionWork {
                 place.look().stream()
                         .filter(node -> nodes.contains(node.address().hostAndPort()))
                         .toList(),
+                // the form offers only nodes that answer
+                any -> true,
                 option,
                 value));
     }

@@ -2,6 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.ServerRole;
@@ -118,17 +119,21 @@ final class ConfigureStep extends NodeStep {
         }
         ask(step.node(), INFO, reply -> {
             // CONFIG REWRITE would also save an appendonly that has no file yet
-            if (NodeInfo.of(InfoReply.of(reply)).obstacles().contains(WriteObstacle.AOF_REWRITE)) {
-                end(false);
+            Set<WriteObstacle> found = NodeInfo.of(InfoReply.of(reply)).obstacles();
+            if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
+                end(PlanObstacle.CHECKED_REWRITE_SKIPPED);
             } else {
-                ask(step.node(), ServerRole.REMEMBER, written -> end(written.isOk()));
+                ask(
+                        step.node(),
+                        ServerRole.REMEMBER,
+                        written ->
+                                end(written.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE));
             }
         });
     }
 
-    private void end(boolean isSaved) {
-        saved = List.of(
-                Verification.passed(isSaved ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE, 1L));
+    private void end(PlanObstacle rewrite) {
+        saved = List.of(Verification.passed(rewrite, 1L));
         complete();
     }
 

@@ -3,9 +3,9 @@ package org.clusterarium.app.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -34,13 +35,17 @@ final class ImportStep extends NodeStep {
     private static final int SCANNED = 500;
 
     private static final int MOST_ATTEMPTS = 50;
-
-    private static final NodeCommand DATABASES = NodeCommand.of("INFO", "keyspace");
+    private static final NodeCommand STATS = NodeCommand.of("INFO", "stats");
 
     private final PlanStep.ImportKeys step;
     private final List<NodeAddress> members;
     private final boolean replaces;
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
+    /** The counter {@code evicted_keys} of each master, as it was last read. */
+    private final Map<NodeId, Long> evicted = new TreeMap<>();
+
+    private final List<Verification> losses = new ArrayList<>();
+    private List<NodeId> masters = List.of();
     private String cursor = "0";
     private BatchSize size = BatchSize.FIRST;
     private int attempts;
@@ -80,7 +85,7 @@ final class ImportStep extends NodeStep {
         String restore = isSourceClustered() ? "restore-asking" : "restore";
         for (ClusterNode master : context().now().masters()) {
             if (!master.slots().isEmpty()) {
-                rights.at(master.id(), "select", "type", restore).database(addressOf(master.id()), step.into());
+                rights.at(master.id(), "info", "select", "type", restore).database(addressOf(master.id()), step.into());
                 if (!replaces) {
                     rights.at(master.id(), "dump", "exists");
                 }
@@ -103,17 +108,39 @@ final class ImportStep extends NodeStep {
 
     @Override
     public void begin() {
-        learnOwners(() -> {
-            List<NodeAddress> all = Stream.of(owners)
-                    .filter(Objects::nonNull)
-                    .distinct()
-                    .map(this::addressOf)
-                    .toList();
-            askEach(all, DATABASES, replies -> {
-                mayClash = !replies.stream().allMatch(ImportStep::hasNoKeys);
-                scan();
-            });
+        learnOwners(() -> askOwners(INFO, replies -> {
+            mayClash = !replies.stream().allMatch(ImportStep::hasNoKeys);
+            scan();
+        }));
+    }
+
+    /** Goes on unless a master has evicted keys since the last question. A master that does not answer is compared the next time. */
+    private void askOwners(NodeCommand info, Consumer<List<NodeReply>> then) {
+        List<NodeId> asked = masters;
+        askEach(asked.stream().map(this::addressOf).toList(), info, replies -> {
+            for (int i = 0; i < asked.size(); i++) {
+                NodeId master = asked.get(i);
+                InfoReply.of(replies.get(i)).number("evicted_keys").ifPresent(now -> compare(master, now));
+            }
+            if (losses.isEmpty()) {
+                then.accept(replies);
+            } else {
+                fail(losses.getFirst().what());
+            }
         });
+    }
+
+    private void compare(NodeId master, long evictedKeys) {
+        long rise = evictedKeys - evicted.getOrDefault(master, evictedKeys);
+        evicted.put(master, evictedKeys);
+        if (rise > 0 && !context().options().accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
+            losses.add(Verification.failed(PlanObstacle.IMPORT_EVICTED, master, rise));
+        }
+    }
+
+    @Override
+    public List<Verification> verifications() {
+        return List.copyOf(losses);
     }
 
     private static boolean hasNoKeys(NodeReply keyspace) {
@@ -128,6 +155,7 @@ final class ImportStep extends NodeStep {
             for (ClusterNode master : topology.masters()) {
                 master.slots().stream().forEach(slot -> owners[slot] = master.id());
             }
+            masters = topology.owners().stream().map(ClusterNode::id).toList();
             then.run();
         });
     }
@@ -143,7 +171,7 @@ final class ImportStep extends NodeStep {
             if (replies.get(0) instanceof NodeReply.Sequence answer
                     && answer.items().size() == 2) {
                 cursor = answer.items().get(0).text().orElse("0");
-                bring(answer.items().get(1).texts(), false, this::nextScan);
+                bring(answer.items().get(1).texts(), false, () -> askOwners(STATS, counters -> nextScan()));
             } else {
                 again(this::scan, why(PlanObstacle.SOURCE_LISTS_NOTHING, said(replies.get(0))));
             }
