@@ -84,13 +84,17 @@ class SetConfigTroubleTest {
         Path obstacle = blockAof(3);
         run(1, "set-config appendonly=yes --yes");
         assertThat(commands.said()).contains("could not write its append-only file");
+        assertThat(value(3, "appendonly")).isEqualTo("no");
         run(0, "resume --roll-back");
         for (int server = 0; server < 4; server++) {
             assertThat(value(server, "appendonly")).isEqualTo("no");
         }
 
-        // the status of the failed rewrite is still in INFO
+        // INFO has the status of the failed rewrite until the next one has ended, which takes two seconds here
         Files.delete(obstacle);
+        cluster.send(0, "SET", "b", "in slot 3300");
+        awaitInfo(3, "db0:keys=1");
+        cluster.send(3, "CONFIG", "SET", "rdb-key-save-delay", "2000000");
         run(0, "set-config appendonly=yes --yes --on " + address(3));
         assertThat(value(3, "appendonly")).isEqualTo("yes");
     }
