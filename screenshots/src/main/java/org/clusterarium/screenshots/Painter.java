@@ -79,13 +79,7 @@ final class Painter implements AutoCloseable {
         Deployment deployment = picture.scene().play(picture.seed(), picture.language());
         return onFx(() -> {
             WindowSettings settings = new WindowSettings(
-                    picture.theme(),
-                    picture.language(),
-                    false,
-                    100,
-                    picture.width(),
-                    picture.height(),
-                    picture.scene().splits());
+                    picture.theme(), picture.language(), false, 100, picture.width(), picture.height());
             WindowViewModel window = new WindowViewModel(settings, Platform::runLater);
             window.watch(deployment);
             WindowView view = new WindowView(window);

@@ -3,9 +3,7 @@ package org.clusterarium.app.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.theme.Theme;
 
@@ -18,7 +16,6 @@ record SettingsJson(
         double width,
         double height,
         boolean maximized,
-        Map<String, Double> splits,
         List<ConnectionJson> connections,
         Optional<String> lastDeployment) {
     static SettingsJson of(Settings settings) {
@@ -31,7 +28,6 @@ record SettingsJson(
                 window.width(),
                 window.height(),
                 window.isMaximized(),
-                window.splits(),
                 settings.connections().stream().map(ConnectionJson::of).toList(),
                 settings.lastDeployment());
     }
@@ -46,7 +42,6 @@ record SettingsJson(
                 json.path("zoomPercent").asInt(otherwise.zoomPercent()),
                 json.path("width").asDouble(otherwise.width()),
                 json.path("height").asDouble(otherwise.height()),
-                splits(json.path("splits")),
                 json.path("maximized").asBoolean(otherwise.isMaximized()));
         String last = json.path("lastDeployment").asText("");
         return new Settings(
@@ -62,15 +57,5 @@ record SettingsJson(
             }
         }
         return otherwise;
-    }
-
-    private static Map<String, Double> splits(JsonNode json) {
-        Map<String, Double> splits = new TreeMap<>();
-        json.properties().forEach(entry -> {
-            if (entry.getValue().isNumber()) {
-                splits.put(entry.getKey(), entry.getValue().asDouble());
-            }
-        });
-        return splits;
     }
 }

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SettingsFileTest {
     private static final Settings CHOSEN = new Settings(
-            new WindowSettings(
-                    Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, Map.of("left", 0.25), true),
+            new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, true),
             Optional.of("lab"),
             List.of(new ConnectionSettings(
                             "shop",
@@ -67,7 +66,7 @@ class SettingsFileTest {
         new SettingsFile(file).save(CHOSEN);
         assertThat(Json.MAPPER.readTree(file.toFile())).isEqualTo(Json.MAPPER.readTree("""
                 {"theme": "light", "language": "zh-CN", "reduceMotion": true, "zoomPercent": 150, "width": 1000.0, "height": 700.0,
-                 "maximized": true, "splits": {"left": 0.25}, "lastDeployment": "lab",
+                 "maximized": true, "lastDeployment": "lab",
                  "connections": [{"name": "shop", "label": "PROD", "user": "ann", "seeds": ["[::1]:7000", "db.example:6379"],
                    "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
                    "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},

@@ -2,7 +2,6 @@ package org.clusterarium.screenshots.scene;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.lesson.FailoverScript.Moment;
@@ -63,12 +62,6 @@ final class DamagedSlots implements Scene {
                 .send(
                         node.address(),
                         NodeCommand.of("CLUSTER", List.of(arguments).toArray(String[]::new)));
-    }
-
-    /** A high slot map. */
-    @Override
-    public Map<String, Double> splits() {
-        return Map.of("centre", 0.5, "right", 0.78);
     }
 
     @Override

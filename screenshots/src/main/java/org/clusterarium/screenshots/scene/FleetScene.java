@@ -27,6 +27,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.Page;
+import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
 
 /** The deployments of a user, one in each state. Each is a simulation, and the program's own judge says how it is. */
@@ -59,15 +60,23 @@ public final class FleetScene implements Scene {
         };
     }
 
-    /** A cluster of this shape, some seconds after one of its masters was replaced. */
+    /** The table of a cluster of this shape, some seconds after one of its masters was replaced. */
     public static Scene afterFailover(LabOptions shape) {
-        return (seed, language) -> {
-            VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
-            lab.runFor(5 * SECOND);
-            lab.inject(
-                    new Fault.KillNode(lab.latest().topology().masters().get(1).id()));
-            lab.runFor(12 * SECOND);
-            return new PicturedServers(lab);
+        return new Scene() {
+            @Override
+            public Deployment play(long seed, Locale language) {
+                VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
+                lab.runFor(5 * SECOND);
+                lab.inject(new Fault.KillNode(
+                        lab.latest().topology().masters().get(1).id()));
+                lab.runFor(12 * SECOND);
+                return new PicturedServers(lab);
+            }
+
+            @Override
+            public void act(WindowView view, Deployment shown) {
+                view.run("show.nodes");
+            }
         };
     }
 

@@ -1,7 +1,6 @@
 package org.clusterarium.screenshots.scene;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +28,6 @@ public final class LearningScenes {
     /** For how long writes would stop. */
     public static final Scene FORECAST = Scenes.lab(
             Moment.HEALTHY,
-            Map.of("upper", 0.68),
             (window, lab) -> window.simulations().set(Optional.of(new OfferedForecasts(lab.scenario()))),
             hands -> hands.run("show.whatif").press("#whatif-host02").press("#forecast-ask"));
 
@@ -39,13 +37,12 @@ public final class LearningScenes {
     /** What was done to a lab, as lines that can be done again. */
     public static final Scene EXPERIMENT = Scenes.lab(
             Moment.PROMOTED,
-            Map.of("right", 0.6),
             (window, lab) -> window.files(FileAction.SAVE_EXPERIMENT).set(Optional.of(() -> {})),
             hands -> hands.run("show.experiment").press("#experiment-takeDown"));
 
     /** What happened, as a list to search. */
     public static final Scene EVENTS =
-            Scenes.lab(Moment.HEALED, Map.of("right", 0.6), (window, lab) -> {}, hands -> hands.run("show.events"));
+            Scenes.lab(Moment.HEALED, (window, lab) -> {}, hands -> hands.run("show.events"));
 
     /** The same question as a class sees it. */
     public static final Scene PRESENTATION = Scenes.lab(Moment.HEALTHY, (window, lab) -> {

@@ -1,6 +1,5 @@
 package org.clusterarium.screenshots.scene;
 
-import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.lesson.FailoverScript.Moment;
 import org.clusterarium.model.operation.OperationPace;
@@ -12,12 +11,10 @@ import org.clusterarium.views.shell.WindowViewModel;
 
 /** The scenes in which a cluster is worked on. */
 public final class OperationScenes {
-    private static final Map<String, Double> HIGH_SLOT_MAP = Map.of("centre", 0.6);
 
     /** Slots of the first master for the second, of the second for the third; others are selected to be dragged next. */
     public static final Scene STAGED = Scenes.lab(
             Moment.HEALTHY,
-            HIGH_SLOT_MAP,
             (window, lab) -> {
                 stageMoves(window, lab);
                 window.selection().slots().set(SlotSet.of(new SlotRange(12_000, 12_499)));
@@ -26,7 +23,6 @@ public final class OperationScenes {
 
     public static final Scene RUNNING = Scenes.lab(
             Moment.HEALTHY,
-            HIGH_SLOT_MAP,
             (window, lab) -> {
                 stageMoves(window, lab);
                 window.operations().pace().set(new OperationPace(100));

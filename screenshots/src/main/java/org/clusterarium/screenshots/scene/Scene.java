@@ -1,7 +1,6 @@
 package org.clusterarium.screenshots.scene;
 
 import java.util.Locale;
-import java.util.Map;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -14,11 +13,6 @@ public interface Scene {
      * @param language of the names that a person gave
      */
     Deployment play(long seed, Locale language);
-
-    /** Positions of the window's dividers that differ from the usual ones, by their names. */
-    default Map<String, Double> splits() {
-        return Map.of();
-    }
 
     /** Before the window is laid out, on its thread: what is selected, which dialogs there are. */
     default void prepare(WindowViewModel window, Deployment shown) {}

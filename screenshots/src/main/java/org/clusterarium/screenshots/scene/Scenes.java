@@ -2,7 +2,6 @@ package org.clusterarium.screenshots.scene;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -27,6 +26,7 @@ public final class Scenes {
     /** Replay: the moment of the first vote, a second around it. */
     public static final Scene TIMELINE =
             lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab) + 2_000), hands -> {
+                hands.press("#timeline-lanes");
                 for (int i = 0; i < 5; i++) {
                     hands.press("#timeline-zoomin");
                 }
@@ -58,27 +58,11 @@ public final class Scenes {
     }
 
     static Scene lab(Moment moment, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
-        return lab(moment, Map.of(), prepare, act);
+        return lab((seed, language) -> PlayedLab.at(moment, seed, language), prepare, act);
     }
 
-    static Scene lab(
-            Moment moment,
-            Map<String, Double> splits,
-            BiConsumer<WindowViewModel, VirtualLab> prepare,
-            Consumer<Hands> act) {
-        return lab((seed, language) -> PlayedLab.at(moment, seed, language), splits, prepare, act);
-    }
-
-    static Scene lab(
-            Player player,
-            Map<String, Double> splits,
-            BiConsumer<WindowViewModel, VirtualLab> prepare,
-            Consumer<Hands> act) {
+    static Scene lab(Player player, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
         return new Scene() {
-            @Override
-            public Map<String, Double> splits() {
-                return splits;
-            }
 
             @Override
             public Deployment play(long seed, Locale language) {

@@ -2,7 +2,6 @@ package org.clusterarium.screenshots.scene;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterarium.model.deployment.Fault;
@@ -24,7 +23,8 @@ public final class SentinelScenes {
     public static final Scene FAILED_OVER = scene(SentinelScenes::failOver, hands -> {});
 
     /** The master's host is cut off: its Sentinel still names the old master while the others have replaced it. */
-    public static final Scene DISAGREEING = scene(SentinelScenes::disagree, hands -> hands.run("show.state"));
+    public static final Scene DISAGREEING =
+            scene(SentinelScenes::disagree, hands -> hands.run("show.state").run("show.sentinels"));
 
     /** What is to be started is chosen. */
     public static final Scene NEW_LAB = Scenes.lab(
@@ -61,7 +61,6 @@ public final class SentinelScenes {
                     story.accept(lab);
                     return lab;
                 },
-                Map.of(),
                 (window, lab) -> {},
                 act);
     }

@@ -13,8 +13,7 @@ import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.Tab;
-import javafx.scene.control.TabPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.window.OwnLabs;
@@ -37,6 +36,29 @@ import org.junit.jupiter.api.io.TempDir;
 class AccessibilityTest {
     private static final int PATIENCE_SECONDS = 60;
     private static final long SECOND = 1_000_000;
+    /** Those that a deployment does not have are left out by the window. */
+    private static final List<String> PAGES = List.of(
+            "chaos",
+            "state",
+            "whatif",
+            "experiment",
+            "futures",
+            "slotmap",
+            "nodes",
+            "sentinels",
+            "charts",
+            "slowlog",
+            "latency",
+            "clients",
+            "hotkeys",
+            "keysearch",
+            "keyspace",
+            "history",
+            "events",
+            "commands",
+            "configuration",
+            "connection",
+            "console");
 
     /** Each fault, and where it was seen first. */
     private final Map<String, String> faults = new LinkedHashMap<>();
@@ -91,11 +113,12 @@ class AccessibilityTest {
         part = name + "-";
         window.onFx(() -> window.window().watch(deployment));
         window.settle();
-        TabPane tabs = (TabPane) window.node("page-tabs");
-        for (Tab tab : window.get(() -> List.copyOf(tabs.getTabs()))) {
-            window.press(tab.getId().replace("tab-", "show."));
-            examine(tab.getId());
+        for (String page : PAGES) {
+            window.press("show." + page);
+            examine(page);
         }
+        window.onFx(() -> ((ToggleButton) window.find("#console-toggle").getFirst()).setSelected(false));
+        window.press("show.topology");
         window.press("show.state");
         window.onFx(() -> window.window()
                 .selection()

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -115,11 +113,11 @@ class ClusterWindowTest {
     }
 
     @Test
-    void slotsAreDroppedOnTheTreeAndAReplicaIsDraggedToAnotherMaster() {
+    void slotsAreDroppedOnAMasterAndAReplicaIsDraggedToAnotherMaster() {
         NodeId source = masters().get(2).id();
         NodeId target = masters().get(0).id();
         SlotSet chosen = select(source);
-        WindowRobot.drag(onSlots(chosen), line(target));
+        WindowRobot.drag(onSlots(chosen), place(target));
         window.awaitText("staged-summary", "slots");
         assertThat(window.get(() -> window.window()
                         .staged()
@@ -135,7 +133,7 @@ class ClusterWindowTest {
         WindowRobot.drag(place(replica), place(target));
         apply();
         awaitMaster(replica, target);
-        WindowRobot.drag(line(replica), line(source));
+        WindowRobot.drag(place(replica), place(source));
         apply();
         awaitMaster(replica, source);
     }
@@ -325,17 +323,6 @@ class ClusterWindowTest {
                 () -> window.get(
                         () -> window.part(TopologyView.class).placeOf(node).isPresent()));
         return place(node);
-    }
-
-    /** The line of a node in the hosts tree: its port is written there. */
-    private static Point2D line(NodeId node) {
-        String port =
-                ":" + seenBy(cluster.node(0)).node(node).orElseThrow().address().port();
-        Node label = window.get(() -> window.find(".hosts-cell .node-port").stream()
-                .filter(text -> text instanceof Labeled shown && (":" + shown.getText()).endsWith(port))
-                .findFirst()
-                .orElseThrow());
-        return window.point(label, 0.5, 0.5);
     }
 
     private static List<ClusterNode> masters() {

@@ -80,6 +80,7 @@ class ConnectWindowTest {
             window.awaitText(
                     "connection-state",
                     "Nothing is listening on 127.0.0.1:" + cluster.node(0).port());
+            window.press("show.commands");
             window.click("log-polls");
             window.picture("connect-stale-dark");
             window.onFx(() -> {

@@ -24,7 +24,8 @@ class CrowdedWindowTest {
     /** On a busy machine it is less than 200. */
     private static final long LONGEST_MILLIS = 400;
 
-    private static final List<String> PAGES = List.of("show.state", "show.events", "show.beliefs", "show.connection");
+    private static final List<String> PAGES =
+            List.of("show.state", "show.nodes", "show.commands", "show.events", "show.beliefs", "show.connection");
 
     @TempDir
     private Path folder;

@@ -104,7 +104,8 @@ class HostileServerWindowTest {
             window.type("connect-seeds", "127.0.0.1:" + servers.getFirst().port());
             window.click("connect-connect");
             Await.until("two nodes answer", 60, () -> window.answering() >= 2);
-            for (String page : List.of("show.state", "show.connection", "show.events", "show.beliefs")) {
+            for (String page : List.of(
+                    "show.state", "show.nodes", "show.commands", "show.connection", "show.events", "show.beliefs")) {
                 window.press(page);
                 window.picture("hostile-" + page);
                 assertThat(texts(window)).as(page).doesNotContain(TURNED, "\u001b");

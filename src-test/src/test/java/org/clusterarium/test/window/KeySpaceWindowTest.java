@@ -49,7 +49,7 @@ class KeySpaceWindowTest {
             window.click("keys-move");
             window.awaitText("operation-strip", "3300");
 
-            window.click("keys-HOT");
+            window.press("show.hotkeys");
             window.click("hotkeys-search");
             Await.until("a command with the key", 20, () -> {
                 cluster.node(0).cli("HGET", "{b}:hot", "a");

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
@@ -15,17 +14,20 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.image.WritableImage;
-import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Window;
+import org.clusterarium.model.check.Light;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.test.server.Await;
+import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,7 +105,8 @@ class LabWindowTest {
         Button further = (Button) lab.node("further-" + host);
         LabWindow.onFx(() -> {
             further.fire();
-            further.getContextMenu().getItems().getFirst().fire();
+            // the first one kills it
+            further.getContextMenu().getItems().get(1).fire();
             further.getContextMenu().hide();
             return true;
         });
@@ -111,10 +114,13 @@ class LabWindowTest {
 
     @Test
     void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() {
-        Await.until("writes go on", 20, () -> texts("lights").contains("Writes go on"));
+        Await.until("writes go on", 20, () -> answers().get(Light.Question.TAKES_WRITES) == Light.Answer.YES);
         turnNetwork("host01");
 
-        Await.until("there are two masters", 20, () -> texts("lights").contains("slots have two masters"));
+        Await.until(
+                "there are two masters",
+                20,
+                () -> lab.text("moment").matches("(?s).*(Two masters claim|both claim).*"));
         assertThat(texts("host-card-host01")).contains("cut off");
         ToggleButton groups = (ToggleButton) lab.node("network-groups");
         LabWindow.onFx(() -> {
@@ -132,9 +138,14 @@ class LabWindowTest {
         Await.until(
                 "all is well again",
                 40,
-                () -> Stream.of("All served", "One master each", "All agree", "Writes go on")
-                        .allMatch(texts("lights")::contains),
-                () -> texts("lights"));
+                () -> Stream.of(
+                                        Light.Question.SERVED,
+                                        Light.Question.ONE_MASTER,
+                                        Light.Question.AGREED,
+                                        Light.Question.TAKES_WRITES)
+                                .allMatch(question -> answers().get(question) == Light.Answer.YES)
+                        && lab.text("moment").contains("All slots are served"),
+                () -> answers() + lab.text("moment"));
     }
 
     @Test
@@ -168,33 +179,25 @@ class LabWindowTest {
     }
 
     @Test
-    void aHostInTheTreeOffersItsFaultsToMouseAndKeyboard() {
-        Await.until("host02 is in the tree", 20, () -> lineOf("host02").isPresent());
-        Node line = lineOf("host02").orElseThrow();
-        lab.robot().rightClickOn(line);
+    void aNodeInThePictureOffersItsFaults() {
+        NodeId node = lab.shown().topology().nodes().getFirst().id();
+        TopologyView picture =
+                lab.robot().lookup(TopologyView.class::isInstance).query();
+        Await.until(
+                "it is drawn",
+                20,
+                () -> LabWindow.onFx(() -> picture.placeOf(node)).isPresent());
 
-        Await.until("the menu of host02", 10, () -> menuTexts().anyMatch(text -> text.contains("host02")));
+        lab.robot().rightClickOn(LabWindow.onFx(() -> picture.placeOf(node)).orElseThrow());
 
+        Await.until("its menu", 10, () -> menuTexts().anyMatch(text -> text != null && text.startsWith("Kill")));
         lab.robot().press(KeyCode.ESCAPE).release(KeyCode.ESCAPE);
         Await.until("no menu", 10, () -> menuTexts().findAny().isEmpty());
-        lab.robot().clickOn(lineOf("host02").orElseThrow());
-        Node tree = lab.robot().lookup(".hosts-tree").query();
-        LabWindow.onFx(() -> {
-            Bounds bounds = tree.localToScreen(tree.getBoundsInLocal());
-            tree.fireEvent(new ContextMenuEvent(
-                    ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, bounds.getMinX(), bounds.getMinY(), true, null));
-            return true;
-        });
-        Await.until("the same menu", 10, () -> menuTexts().anyMatch(text -> text.contains("host02")));
-        lab.robot().press(KeyCode.ESCAPE).release(KeyCode.ESCAPE);
-        Await.until("no menu again", 10, () -> menuTexts().findAny().isEmpty());
     }
 
-    private static Optional<Node> lineOf(String host) {
-        return LabWindow.onFx(() -> lab.view().lookupAll(".hosts-tree .host-name").stream()
-                .filter(name -> name.getScene() != null)
-                .filter(name -> name instanceof Labeled text && text.getText().equals(host))
-                .findFirst());
+    private static Map<Light.Question, Light.Answer> answers() {
+        DeploymentSnapshot shown = lab.shown();
+        return Light.of(shown, shown.timeMicros()).stream().collect(Collectors.toMap(Light::question, Light::answer));
     }
 
     private static Stream<String> menuTexts() {
@@ -214,7 +217,7 @@ class LabWindowTest {
                 () -> lab.session().cluster().timeline().endMicros()
                                 - lab.session().cluster().timeline().startMicros()
                         > 3_000_000);
-        Node canvas = lab.node("timeline-canvas");
+        Node canvas = lab.node("timeline-phases");
         lab.robot().moveTo(canvas).press(MouseButton.PRIMARY).moveBy(-60, 0).release(MouseButton.PRIMARY);
 
         assertThat(LabWindow.onFx(() -> lab.window().moment().live().get())).isFalse();
@@ -228,6 +231,7 @@ class LabWindowTest {
 
     @Test
     void aTypedKeyFindsItsSlotAndNode() {
+        lab.click("slot-map-toggle");
         lab.click("slot-key");
         lab.robot().write("foo");
 
@@ -243,6 +247,7 @@ class LabWindowTest {
                 10,
                 () -> lab.text("slot-readout").replace(",", "").contains("12182"));
         lab.robot().eraseText(7);
+        lab.click("slot-map-toggle");
     }
 
     @Test

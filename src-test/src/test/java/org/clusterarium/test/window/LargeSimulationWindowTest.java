@@ -39,10 +39,6 @@ class LargeSimulationWindowTest {
             lab.lab().orElseThrow().inject(new Fault.KillHost("host02"));
             window.awaitText("story", "promoted");
             window.press("pause");
-            window.onFx(() -> window.window()
-                    .selection()
-                    .node()
-                    .set(Optional.of(lab.lab().orElseThrow().nodes().getFirst().id())));
             window.settle();
             window.picture("sixty-nodes");
 
@@ -55,6 +51,10 @@ class LargeSimulationWindowTest {
             assertThat(Math.min(story.getMaxY(), place(window, "#side-column").getMaxY()) - story.getMinY())
                     .as("pixels of the story that are visible")
                     .isGreaterThan(100);
+            window.onFx(() -> window.window()
+                    .selection()
+                    .node()
+                    .set(Optional.of(lab.lab().orElseThrow().nodes().getFirst().id())));
             window.press("present");
             window.settle();
             window.picture("sixty-nodes-presented");

@@ -30,7 +30,7 @@ class RemoteStoryWindowTest {
             window.awaitText("story", "has replaced");
             // the other masters refuse commands until they have heard of the successor
             window.awaitText("health-state", "At risk");
-            window.press("show.state");
+            window.press("show.nodes");
             Await.until(
                     "the table says who is silent",
                     20,

@@ -35,6 +35,7 @@ class SentinelWindowTest {
         try (EmbeddedLab lab = EmbeddedLab.start(options);
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             window.operate(lab.sentinels().get(0).address().hostAndPort(), 3);
+            window.press("show.sentinels");
             window.awaitText("sentinels", VERDICT);
             window.picture("sentinels-healthy");
             String first = master(window).orElseThrow();
@@ -92,6 +93,8 @@ class SentinelWindowTest {
                 window.click("new-lab-simulated");
             }
             window.click("new-lab-start");
+            window.click("turn-tables");
+            window.click("section-sentinels");
             window.awaitText("sentinels", VERDICT);
             Deployment lab =
                     window.get(() -> window.window().moment().deployment().get().orElseThrow());

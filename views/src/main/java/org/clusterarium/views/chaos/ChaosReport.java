@@ -6,23 +6,26 @@ import java.util.Optional;
 /**
  * What the latest fault did, up to the moment shown.
  *
+ * @param startMicros when the story begins, on the clock of the deployment
  * @param story empty before any fault
+ * @param later the rest of the story, while the past is shown
  * @param outages stopwatches of slots that took no writes since the fault, the longest first
  * @param writes fate of the numbered writes of the probe; empty without a probe
  * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
  */
-public record ChaosReport(List<StorySentence> story, List<Stopwatch> outages, Optional<Writes> writes, String cause) {
-    public static final ChaosReport NONE = new ChaosReport(List.of(), List.of(), Optional.empty(), "");
+public record ChaosReport(
+        long startMicros,
+        List<StorySentence> story,
+        List<StorySentence> later,
+        List<Stopwatch> outages,
+        Optional<Writes> writes,
+        String cause) {
+    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), List.of(), Optional.empty(), "");
 
     public ChaosReport {
         story = List.copyOf(story);
+        later = List.copyOf(later);
         outages = List.copyOf(outages);
-    }
-
-    /** Whether writes are refused now, or were lost. */
-    boolean isBad() {
-        return outages.stream().anyMatch(Stopwatch::running)
-                || writes.filter(Writes::areLost).isPresent();
     }
 
     /** A sentence with a duration; running while the outage lasts. */

@@ -27,7 +27,7 @@ import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** The chaos panel: switches of hosts and nodes, the story of the latest failover, stopwatches and writes. */
+/** The chaos panel: switches of hosts, nodes and the network. */
 public final class ChaosView extends VBox {
     /** More hosts are scrolled, or they would push the story out of the window. */
     private static final int MOST_CARDS = 4;
@@ -41,10 +41,10 @@ public final class ChaosView extends VBox {
     private final Label obstacleLine = new Label();
     private final Button fork = new Button();
     private final LastingView lasting;
-    private final LightsView lights;
+
     private final WeatherChoice weather;
     private final GroupsView groups;
-    private final ReportView report;
+
     private final Subscription updates;
 
     public ChaosView(ChaosViewModel viewModel, Messages messages) {
@@ -52,8 +52,7 @@ public final class ChaosView extends VBox {
         this.messages = messages;
         heal = new Button(new FaultWords(messages.locale()).of(new Fault.HealAll()));
         healBox = new StackPane(heal);
-        report = new ReportView(messages);
-        lights = new LightsView(messages);
+
         lasting = new LastingView(viewModel.lab(), messages);
         weather = new WeatherChoice(messages, viewModel.lab()::inject);
         groups = new GroupsView(viewModel.lab(), messages);
@@ -71,28 +70,20 @@ public final class ChaosView extends VBox {
         fork.setText(messages.get("fork"));
         fork.setId("chaos-fork");
         fork.getStyleClass().add("compact");
-        Label title = new Label(messages.get("hosts").toUpperCase(messages.locale()));
-        title.getStyleClass().add("section-title");
+        Label title = Parts.label(messages.get("hosts"), "panel-title");
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         head = new HBox(title, gap, healBox);
         head.getStyleClass().add("chaos-head");
-        VBox.setVgrow(report, Priority.ALWAYS);
+
         // what comes and goes is below the buttons: they stay where they are
-        getChildren().setAll(head, cards, weather, groups, lasting, obstacleLine, fork, lights, report);
-        // only the story gives way: where that is not enough, the page is scrolled instead of cut off
-        List.of(head, cards, weather, groups, lasting, obstacleLine, fork, lights)
-                .forEach(part -> part.setMinHeight(USE_PREF_SIZE));
+        getChildren().setAll(head, cards, weather, groups, lasting, obstacleLine, fork);
+        // where there is too little room, the panel is scrolled instead of cut off
+        setMinHeight(USE_PREF_SIZE);
         updates = Subscription.combine(
                 viewModel.hosts().subscribe(value -> showHosts()),
                 viewModel.obstacle().subscribe(value -> showHosts()),
-                viewModel.weather().subscribe(weather::show),
-                viewModel.lights().subscribe(lights::show),
-                viewModel.report().subscribe(now -> {
-                    report.show(now);
-                    // the story needs the room more
-                    lights.setBrief(!now.story().isEmpty());
-                }));
+                viewModel.weather().subscribe(weather::show));
     }
 
     /** What makes another future of a simulation from the moment shown on: faults are possible there. */
@@ -113,10 +104,7 @@ public final class ChaosView extends VBox {
         Parts.show(fork, viewModel.canFork());
         weather.setDisable(obstacle.isPresent());
         groups.setDisable(obstacle.isPresent());
-        List.of(head, cards, weather).forEach(part -> {
-            Parts.show(part, isLab);
-        });
-        report.setPlaceholder(messages.get(isLab ? "story.none" : "story.none.remote"));
+
         // a server may name a thousand hosts, and making a card takes a hundredth of a second
         List<HostControl> hosts = isLab ? viewModel.hosts().get() : List.of();
         groups.show(hosts);

@@ -1,6 +1,5 @@
 package org.clusterarium.views.chaos;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -12,15 +11,11 @@ import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.HostStatus;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.words.NodeNames;
 
 /** The chaos panel: what can be broken and healed now, and what the latest fault led to. */
 public final class ChaosViewModel {
@@ -39,7 +34,7 @@ public final class ChaosViewModel {
     private final ReadOnlyObjectWrapper<Optional<LabControl.Obstacle>> obstacle =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Fault.Weather> weather = new ReadOnlyObjectWrapper<>(Fault.Weather.QUIET);
-    private final ReadOnlyObjectWrapper<List<Light>> lights = new ReadOnlyObjectWrapper<>(List.of());
+
     private final ReadOnlyObjectWrapper<ChaosReport> report = new ReadOnlyObjectWrapper<>(ChaosReport.NONE);
     private final Subscription updates;
     private long reportedTick = -1;
@@ -70,11 +65,6 @@ public final class ChaosViewModel {
     /** What the network between the hosts is like. */
     public ReadOnlyObjectProperty<Fault.Weather> weather() {
         return weather.getReadOnlyProperty();
-    }
-
-    /** Whether all is well, question by question. */
-    public ReadOnlyObjectProperty<List<Light>> lights() {
-        return lights.getReadOnlyProperty();
     }
 
     /** Changes ten times per second at most while time runs at normal speed. */
@@ -108,34 +98,11 @@ public final class ChaosViewModel {
     private void updateHosts(DeploymentSnapshot snapshot) {
         // before the hosts: a server may name a thousand, and only those of a lab get a card
         updateObstacle();
-        NodeNames names = NodeNames.of(snapshot);
-        LastingFaults faults = moment.timeline()
-                .map(timeline -> LastingFaults.at(timeline, snapshot.timeMicros()))
-                .orElse(LastingFaults.NONE);
+        LastingFaults faults = HostControl.faults(moment);
         weather.set(faults.weather());
-        hosts.set(snapshot.hosts().stream()
-                .map(host -> control(host, snapshot, names, faults))
-                .toList());
+        hosts.set(HostControl.of(snapshot, faults));
         reportedTick = -1;
         updateReport();
-    }
-
-    private static HostControl control(
-            HostStatus host, DeploymentSnapshot snapshot, NodeNames names, LastingFaults faults) {
-        List<HostControl.NodeControl> nodes = new ArrayList<>();
-        for (NodeId id : host.nodes()) {
-            NodeStatus status = snapshot.nodes().get(id);
-            ProcessState process = status == null ? ProcessState.UNKNOWN : status.process();
-            nodes.add(new HostControl.NodeControl(id, names.of(id), process));
-        }
-        return new HostControl(
-                host.host().name(),
-                host.state(),
-                nodes.stream().anyMatch(HostControl.NodeControl::canKill),
-                nodes.stream().anyMatch(HostControl.NodeControl::canBoot),
-                nodes,
-                faults.of(host.host().name()),
-                faults.turning(host.host().name()));
     }
 
     private void updateObstacle() {
@@ -147,11 +114,12 @@ public final class ChaosViewModel {
         boolean isCoarse =
                 moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
         long step = isCoarse ? COARSE_TICK_MICROS : TICK_MICROS;
-        long tick = now / step * step;
+        // a line of the story that was clicked is exactly at the moment
+        long tick = moment.playing().get() ? now / step * step : now;
         if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || tellsTime(now))) {
             reportedTick = tick;
             reportedMicros = now;
-            lights.set(Light.of(moment.snapshot().get(), moment.timeMicros().get()));
+
             report.set(currentReport());
         }
     }
@@ -181,13 +149,34 @@ public final class ChaosViewModel {
                         formatter.outage(outage, Math.max(now, outage.fromMicros())),
                         outage.toMicros().isEmpty()))
                 .toList();
-        List<StorySentence> sentences = moment.timeline()
+        List<StorySentence> sentences = sentences(story);
+        boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
+        return new ChaosReport(
+                story.map(FailoverStory::startMicros).orElse(0L),
+                sentences,
+                story.map(known -> later(known, now)).orElse(List.of()),
+                outages,
+                writes(probe),
+                isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
+    }
+
+    private List<StorySentence> sentences(Optional<FailoverStory> story) {
+        DeploymentSnapshot snapshot = moment.snapshot().get();
+        return moment.timeline()
                 .filter(any -> moment.isRecording())
                 .map(recording -> formatter.sentences(story, snapshot, recording))
                 .orElseGet(() -> formatter.sentences(story, snapshot));
-        boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
-        return new ChaosReport(
-                sentences, outages, writes(probe), isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
+    }
+
+    /** How the story goes on after a moment of the past, unless another story has begun since. */
+    private List<StorySentence> later(FailoverStory story, long now) {
+        Optional<FailoverStory> whole = moment.timeline()
+                .filter(any -> !moment.live().get())
+                .flatMap(timeline -> FailoverStory.latest(timeline, timeline.endMicros()))
+                .filter(latest -> latest.startMicros() == story.startMicros());
+        return sentences(whole).stream()
+                .filter(sentence -> story.startMicros() + sentence.sinceFaultMicros() > now)
+                .toList();
     }
 
     /** In virtual time no computer is too busy. */
@@ -203,7 +192,9 @@ public final class ChaosViewModel {
         if (probe.acknowledged() + probe.refused() == 0) {
             return Optional.empty();
         }
-        Optional<Long> lost = lights.get().stream()
+        Optional<Long> lost = Light.of(
+                        moment.snapshot().get(), moment.timeMicros().get())
+                .stream()
                 .filter(light -> light.question() == Light.Question.WRITES_KEPT)
                 .filter(light -> light.answer() != Light.Answer.UNKNOWN)
                 .map(Light::figure)

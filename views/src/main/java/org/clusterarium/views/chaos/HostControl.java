@@ -1,11 +1,18 @@
 package org.clusterarium.views.chaos;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.lesson.FaultLines;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /**
  * What can be done to a host.
@@ -31,6 +38,47 @@ public record HostControl(
     public HostControl {
         nodes = List.copyOf(nodes);
         wrong = List.copyOf(wrong);
+    }
+
+    /** All hosts of a snapshot. */
+    static List<HostControl> of(DeploymentSnapshot snapshot, LastingFaults faults) {
+
+        NodeNames names = NodeNames.of(snapshot);
+
+        return snapshot.hosts().stream()
+                .map(host -> control(host, snapshot, names, faults))
+                .toList();
+    }
+
+    /** What is wrong with network, disks and clocks at the moment shown. */
+    static LastingFaults faults(MomentViewModel moment) {
+        return moment.timeline()
+                .map(timeline ->
+                        LastingFaults.at(timeline, moment.snapshot().get().timeMicros()))
+                .orElse(LastingFaults.NONE);
+    }
+
+    private static HostControl control(
+            HostStatus host, DeploymentSnapshot snapshot, NodeNames names, LastingFaults faults) {
+        List<NodeControl> nodes = new ArrayList<>();
+        for (NodeId id : host.nodes()) {
+            NodeStatus status = snapshot.nodes().get(id);
+            ProcessState process = status == null ? ProcessState.UNKNOWN : status.process();
+            nodes.add(new NodeControl(id, names.of(id), process));
+        }
+        return new HostControl(
+                host.host().name(),
+                host.state(),
+                nodes.stream().anyMatch(NodeControl::canKill),
+                nodes.stream().anyMatch(NodeControl::canBoot),
+                nodes,
+                faults.of(host.host().name()),
+                faults.turning(host.host().name()));
+    }
+
+    /** Kills it while something on it lives, and boots it otherwise. */
+    Fault power() {
+        return canKill ? new Fault.KillHost(name) : new Fault.BootHost(name);
     }
 
     /** Whether it reaches no other hosts but those that are cut off as well. */

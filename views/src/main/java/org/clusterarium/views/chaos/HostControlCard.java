@@ -9,7 +9,6 @@ import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -68,13 +67,13 @@ final class HostControlCard extends VBox {
         otherPower.getStyleClass().add("power");
         otherPower.setVisible(false);
         powerBox.setMinWidth(Region.USE_PREF_SIZE);
-        power.setOnAction(event -> lab.inject(power(shown)));
+        power.setOnAction(event -> lab.inject(shown.power()));
         further.getStyleClass().addAll("flat", "icon-button");
         further.setGraphic(new FontIcon("mdi2d-dots-vertical"));
         further.setAccessibleText(host.name() + ": " + messages.get("host.further"));
         further.setContextMenu(new ContextMenu());
         further.setOnAction(event -> {
-            further.getContextMenu().getItems().setAll(items());
+            further.getContextMenu().getItems().setAll(new FaultItems(lab, messages.locale()).ofHost(shown.name()));
             further.getContextMenu().show(further, Side.BOTTOM, 0, 0);
         });
         Region gap = new Region();
@@ -110,7 +109,7 @@ final class HostControlCard extends VBox {
         power.setText(messages.get(boot ? "host.boot" : "host.kill"));
         otherPower.setText(messages.get(boot ? "host.kill" : "host.boot"));
         power.setId((boot ? "boot-" : "kill-") + host.name());
-        power.setAccessibleText(words.of(power(host)));
+        power.setAccessibleText(words.of(host.power()));
         power.getStyleClass().removeAll("power-kill", "power-boot");
         power.getStyleClass().add(boot ? "power-boot" : "power-kill");
         power.setDisable(obstacle.isPresent() || (!host.canKill() && !host.canBoot()));
@@ -119,26 +118,6 @@ final class HostControlCard extends VBox {
         // hosts of others have no switch of ours
         powerBox.setVisible(host.state() != ProcessState.UNKNOWN);
         showNodes();
-    }
-
-    private static Fault power(HostControl host) {
-        return host.canKill() ? new Fault.KillHost(host.name()) : new Fault.BootHost(host.name());
-    }
-
-    /** The more common ones come first. */
-    private List<MenuItem> items() {
-        List<MenuItem> items = new ArrayList<>();
-        items.add(item(
-                messages.get(shown.isCutOff() ? "host.connect" : "host.cutOff", shown.name()), shown.turnsNetwork()));
-        shown.further().stream().filter(lab::isPossible).forEach(fault -> items.add(item(words.of(fault), fault)));
-        return items;
-    }
-
-    private MenuItem item(String text, Fault fault) {
-        MenuItem item = new MenuItem(text);
-        item.setMnemonicParsing(false);
-        item.setOnAction(event -> lab.inject(fault));
-        return item;
     }
 
     private void showNodes() {

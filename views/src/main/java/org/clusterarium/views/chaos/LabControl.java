@@ -29,6 +29,10 @@ public final class LabControl {
         this.onFailure = onFailure;
     }
 
+    MomentViewModel moment() {
+        return moment;
+    }
+
     /** Empty when faults can be injected. */
     public Optional<Obstacle> obstacle() {
         Optional<Deployment> deployment = moment.deployment().get();

@@ -10,25 +10,31 @@ import java.util.stream.Stream;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.scene.shape.Circle;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.WrappedAddresses;
+import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The fate of the writes with stopwatches of the slots, and the story of the latest failover: a list that is scrolled to its newest line. */
+/** The fate of the writes with stopwatches of the slots, and the story of the latest failover: a list that is scrolled to its newest line. A click on a line shows its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
     private static final int OUTAGES_SHOWN = 4;
+    /** A replay begins so long before the fault. */
+    private static final long LEAD_MICROS = 1_000_000;
 
+    private final MomentViewModel moment;
     private final Messages messages;
+    private final Button replay;
+    private final VBox later = new VBox();
     private final Label none = new Label();
     private final VBox story = new VBox();
     private final ScrollPane scroll = new ScrollPane();
@@ -40,28 +46,39 @@ public final class ReportView extends VBox {
     private final Label writesLine = new Label();
     private final Label lostLine = new Label();
     private final Label causeLine = new Label();
-    private List<StorySentence> shownStory = List.of();
+    private ChaosReport shown = ChaosReport.NONE;
 
     private double shownHeight;
 
-    public ReportView(Messages messages) {
+    /** @param placeholder stands there while there is no story */
+    public ReportView(MomentViewModel moment, Messages messages, String placeholder) {
+        this.moment = moment;
         this.messages = messages;
         getStyleClass().add("report");
         getStylesheets()
                 .add(Objects.requireNonNull(ReportView.class.getResource("Chaos.css"))
                         .toExternalForm());
-        Label title = new Label(messages.get("story").toUpperCase(messages.locale()));
-        title.getStyleClass().add("section-title");
+        replay = Parts.button(
+                "story-replay",
+                messages.get("story.replay"),
+                new FontIcon("mdi2r-replay"),
+                this::replay,
+                "flat",
+                "compact");
+        HBox head =
+                Parts.row("chaos-head", Parts.fixedLabel(messages.get("story"), "panel-title"), Parts.gap(), replay);
+        none.setText(placeholder);
         none.setWrapText(true);
         none.setMinHeight(USE_PREF_SIZE);
         none.getStyleClass().add("muted");
         story.getStyleClass().add("story");
-        scroll.setContent(new VBox(card, story));
+        scroll.setContent(new VBox(card, story, later));
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("story-scroll");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         story.setId("story");
+        later.setId("story-later");
         outages.getStyleClass().add("outages");
         more.getStyleClass().addAll("muted", "small");
         card.getStyleClass().add("writes");
@@ -78,7 +95,7 @@ public final class ReportView extends VBox {
         causeLine.setMinHeight(USE_PREF_SIZE);
         causeLine.setId("writes-cause");
         card.getChildren().setAll(writesLine, outages, causeLine, lostLine);
-        getChildren().setAll(title, none, scroll);
+        getChildren().setAll(head, none, scroll);
     }
 
     /** Shows the end of a story that has grown: only once the scroll pane knows of it, for it first returns to what it showed before. */
@@ -88,33 +105,44 @@ public final class ReportView extends VBox {
         scroll.layout();
         if (story.getHeight() != shownHeight) {
             shownHeight = story.getHeight();
-            scroll.setVvalue(1);
+            double seen = scroll.getViewportBounds().getHeight();
+            double hidden = scroll.getContent().getLayoutBounds().getHeight() - seen;
+            scroll.setVvalue(hidden <= 0 ? 0 : Math.clamp(1 - later.getHeight() / hidden, 0, 1));
         }
     }
 
-    /** @param text stands there while there is no story */
-    public void setPlaceholder(String text) {
-        none.setText(text);
+    private void replay() {
+        moment.seek(shown.startMicros() - LEAD_MICROS);
+        moment.play(Math.min(1, moment.speed().get()));
     }
 
     public void show(ChaosReport report) {
-        showStory(report.story());
+        showStory(story, shown.story(), report.story());
+        showStory(later, shown.later(), report.later());
+        shown = report;
+        replay.setVisible(!report.story().isEmpty());
         Parts.show(none, report.story().isEmpty());
-        Parts.show(card, report.writes().isPresent() || !report.outages().isEmpty());
-        Pill.setTone(card, report.isBad() ? Tone.DANGER : report.story().isEmpty() ? Tone.MUTED : Tone.OK);
+        Parts.show(
+                card,
+                !report.outages().isEmpty()
+                        || report.writes().isPresent() && !report.story().isEmpty());
+
         writesLine.setText(report.writes().map(ChaosReport.Writes::count).orElse(""));
         lostLine.setText(report.writes().map(ChaosReport.Writes::lost).orElse(""));
+        lostLine.pseudoClassStateChanged(
+                Tone.DANGER.pseudoClass(),
+                report.writes().filter(ChaosReport.Writes::areLost).isPresent());
         causeLine.setText(report.cause());
         Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());
     }
 
     /** Lines that are the same stay: a large cluster has hundreds, and to style them all takes many frames. */
-    private void showStory(List<StorySentence> lines) {
+    private void showStory(VBox box, List<StorySentence> shownStory, List<StorySentence> lines) {
         if (lines.equals(shownStory)) {
             return;
         }
-        ObservableList<Node> rows = story.getChildren();
+        ObservableList<Node> rows = box.getChildren();
         Set<StorySentence> wanted = new HashSet<>(lines);
         List<StorySentence> kept = new ArrayList<>(shownStory);
         for (int i = kept.size() - 1; i >= 0; i--) {
@@ -130,20 +158,19 @@ public final class ReportView extends VBox {
             }
         }
         rows.remove(lines.size(), rows.size());
-        shownStory = lines;
     }
 
     private HBox line(StorySentence line) {
-        Circle dot = new Circle(4);
-        dot.getStyleClass().addAll("story-dot", "mood-" + line.mood().name().toLowerCase(Locale.ROOT));
+
         Label time = new Label(line.time());
-        time.getStyleClass().addAll("story-time", "mono");
+        time.getStyleClass().addAll("story-time", "mood-" + line.mood().name().toLowerCase(Locale.ROOT));
         time.setMinWidth(Region.USE_PREF_SIZE);
         Label text = new Label(WrappedAddresses.unbroken(line.text()));
         text.setWrapText(true);
         text.getStyleClass().add("story-text");
         HBox.setHgrow(text, Priority.ALWAYS);
-        HBox row = new HBox(dot, time, text);
+        HBox row = new HBox(time, text);
+        row.setOnMouseClicked(event -> moment.seek(shown.startMicros() + line.sinceFaultMicros()));
         row.getStyleClass().add("story-line");
         return row;
     }
@@ -151,10 +178,10 @@ public final class ReportView extends VBox {
     private void showOutages(List<ChaosReport.Stopwatch> list) {
         // what is over leaves its room to the story
         int running = (int) list.stream().filter(ChaosReport.Stopwatch::running).count();
-        int shown = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
-        int skipped = list.size() - shown;
-        List<Label> lines = new ArrayList<>(stopwatches.subList(0, shown));
-        for (int i = 0; i < shown; i++) {
+        int told = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
+        int skipped = list.size() - told;
+        List<Label> lines = new ArrayList<>(stopwatches.subList(0, told));
+        for (int i = 0; i < told; i++) {
             lines.get(i).setText(list.get(i).text());
             lines.get(i).pseudoClassStateChanged(RUNNING, list.get(i).running());
         }

@@ -9,7 +9,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -94,6 +96,22 @@ public final class Parts {
         Button button = button(id, text, action, styles);
         button.setMinWidth(Region.USE_COMPUTED_SIZE);
         return button;
+    }
+
+    /** A button that stays pressed, and whose text is never shortened. */
+    public static ToggleButton toggle(String id, String text) {
+        ToggleButton button = new ToggleButton(text);
+        button.setId(id);
+        button.getStyleClass().add("quiet-toggle");
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        return button;
+    }
+
+    /** Parts side by side that go on in the next line where there is no room. */
+    public static FlowPane flow(Node... parts) {
+        FlowPane flow = new FlowPane(parts);
+        flow.getStyleClass().add("flow");
+        return flow;
     }
 
     /** A box to tick that shows and changes a value. */

@@ -2,12 +2,10 @@ package org.clusterarium.views.futures;
 
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.watch.Deployment;
@@ -19,14 +17,14 @@ import org.clusterarium.views.words.Messages;
 
 /** The futures of a simulation: what is different in each, what became of it, and buttons to show it or to put it beside the one that is shown. */
 public final class FuturesView extends VBox {
-    private static final double INDENT_EM = 1.4;
-    private static final List<String> COLUMNS = List.of("name", "outage", "refused", "lost", "difference");
+    private static final double INDENT_EM = 0.8;
+    private static final List<String> COLUMNS = List.of("outage", "refused", "lost");
 
     private final FuturesViewModel viewModel;
     private final Messages texts;
     private final Consumer<Deployment> onShow;
-    private final GridPane rows = new GridPane();
-    private final Label since = Parts.label("", "muted", "small");
+    private final VBox rows = new VBox();
+    private final Label since = Parts.paragraph("", "muted", "small");
     private final Subscription updates;
 
     /**
@@ -44,7 +42,7 @@ public final class FuturesView extends VBox {
         fork.setId("futures-fork");
         rows.getStyleClass().add("futures-rows");
         since.setText(texts.get("since"));
-        HBox head = new HBox(fork, since);
+        VBox head = new VBox(fork, since);
         head.getStyleClass().add("futures-head");
         getChildren().setAll(head, rows);
         updates = viewModel.futures().subscribe(this::show);
@@ -62,42 +60,35 @@ public final class FuturesView extends VBox {
     private void show(List<Future> futures) {
         rows.getChildren().clear();
         since.setVisible(futures.stream().anyMatch(future -> future.depth() > 0));
-        COLUMNS.forEach(column -> {
-            Label title = whole(texts.get("column." + column));
-            title.getStyleClass().addAll("muted", "small");
-            rows.addRow(0, title);
-        });
         for (int i = 0; i < futures.size(); i++) {
-            Future future = futures.get(i);
-            Label name = whole(future.simulation().name());
-            name.setStyle("-fx-padding: 0 0 0 " + future.depth() * INDENT_EM + "em;");
-            if (future.isShown()) {
-                name.getStyleClass().add("futures-shown");
-            }
-            int row = i + 1;
-            rows.addRow(row, name);
-            viewModel.figures(future).forEach(figure -> rows.addRow(row, whole(figure)));
-            Label difference = new Label(future.difference());
-            difference.setTooltip(new Tooltip(future.difference()));
-            GridPane.setHgrow(difference, Priority.ALWAYS);
-            rows.addRow(row, difference);
-            if (future.isShown()) {
-                rows.addRow(row, new Pill(texts.get("shown"), Tone.INFO));
-            } else {
-                rows.addRow(row, button("show", () -> onShow.accept(future.simulation())));
-                Button compare = button(
-                        future.isCompared() ? "uncompare" : "compare",
-                        () -> viewModel.compareWith(future.simulation()));
-                compare.setId("futures-compare-" + i);
-                rows.addRow(row, compare);
-            }
+            rows.getChildren().add(card(futures.get(i), i));
         }
     }
 
-    private static Label whole(String text) {
-        Label label = new Label(text);
-        label.setMinWidth(USE_PREF_SIZE);
-        return label;
+    private VBox card(Future future, int index) {
+        Label name = Parts.paragraph(future.simulation().name(), future.isShown() ? "futures-shown" : "strong");
+        GridPane figures = new GridPane();
+        figures.getStyleClass().add("futures-figures");
+        List<String> values = viewModel.figures(future);
+        for (int i = 0; i < COLUMNS.size(); i++) {
+            figures.addRow(
+                    i, Parts.label(texts.get("column." + COLUMNS.get(i)), "muted"), Parts.fixedLabel(values.get(i)));
+        }
+        Label difference = Parts.paragraph("", "small");
+        Parts.showText(difference, future.difference());
+        VBox card = Parts.column("futures-card", name, difference, figures, Parts.flow(buttons(future, index)));
+        card.setStyle("-fx-padding: 0 0 0 " + future.depth() * INDENT_EM + "em;");
+        return card;
+    }
+
+    private Node[] buttons(Future future, int index) {
+        if (future.isShown()) {
+            return new Node[] {new Pill(texts.get("shown"), Tone.INFO)};
+        }
+        Button compare =
+                button(future.isCompared() ? "uncompare" : "compare", () -> viewModel.compareWith(future.simulation()));
+        compare.setId("futures-compare-" + index);
+        return new Node[] {button("show", () -> onShow.accept(future.simulation())), compare};
     }
 
     private Button button(String name, Runnable action) {

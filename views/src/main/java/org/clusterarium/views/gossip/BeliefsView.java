@@ -3,7 +3,6 @@ package org.clusterarium.views.gossip;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -33,7 +32,7 @@ public final class BeliefsView extends StackPane implements FrameView {
     private final FrameTimer frameTimer = new FrameTimer();
     private final CanvasStack canvas = new CanvasStack(2);
     private final BeliefsCanvas painter;
-    private final Panel panel;
+
     private final Pill stopwatch = new Pill("", Tone.MUTED);
     private final FittingLabel readout = new FittingLabel("muted", "small");
     private final Label empty = Parts.label("", "muted");
@@ -57,17 +56,12 @@ public final class BeliefsView extends StackPane implements FrameView {
         StackPane picture = new StackPane(canvas, empty);
         VBox.setVgrow(picture, Priority.ALWAYS);
         VBox body = Parts.column("beliefs-body", readout, picture);
-        panel = new Panel(texts.get("title"), body);
+        Panel panel = new Panel(texts.get("title"), body);
         panel.addAfterTitle(stopwatch);
         getChildren().add(panel);
         Parts.style(this, BeliefsView.class, "Gossip.css");
         setMinSize(200, 120);
         listen();
-    }
-
-    /** Puts controls at the far end of the title row. */
-    public void addAtEnd(Node... nodes) {
-        panel.addAtEnd(nodes);
     }
 
     @Override

@@ -27,15 +27,14 @@ import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.words.InvestigationWords;
-import org.clusterarium.views.words.InvestigationWords.Summary;
 import org.clusterarium.views.words.KeySpaceWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.ReasonWords;
 
-/** The page about all keys: what takes the memory, and which keys are hot. */
+/** The page about all keys: what takes the memory. */
 public final class KeySpaceView extends StackPane {
     private final KeySpaceViewModel viewModel;
-    private final HotKeysPane hot;
+
     private final RowDetails details;
     private final Messages texts;
     private final KeySpaceWords words;
@@ -55,8 +54,7 @@ public final class KeySpaceView extends StackPane {
         PREFIXES,
         KEYS,
         SLOTS,
-        GROWTH,
-        HOT
+        GROWTH
     }
 
     /**
@@ -66,11 +64,8 @@ public final class KeySpaceView extends StackPane {
      * @param details of a row
      */
     public KeySpaceView(
-            KeySpaceViewModel viewModel,
-            HotKeysViewModel hotKeys,
-            Locale language,
-            Supplier<Optional<Runnable>> openFiles,
-            RowDetails details) {
+            KeySpaceViewModel viewModel, Locale language, Supplier<Optional<Runnable>> openFiles, RowDetails details) {
+
         this.viewModel = viewModel;
         this.details = details;
         texts = Messages.of(KeySpaceView.class, "Keyspace", language);
@@ -79,7 +74,7 @@ public final class KeySpaceView extends StackPane {
         prefixes = new PrefixPane(words, texts);
         page = new PageView(body, language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
-        hot = new HotKeysPane(hotKeys, language, texts, this::show);
+
         masters = new CheckBox(texts.get("masters"));
         masters.setId("keys-masters");
         Hint.explain(masters, texts.get("masters.help"));
@@ -90,11 +85,11 @@ public final class KeySpaceView extends StackPane {
         reading = Parts.row("page-tools-group", masters, files, read);
         parts = new Segments<>("keys-", part -> texts.get("part." + part), this::choose);
         parts.offer(List.of(Part.values()), shown);
-        page.tools(parts, Parts.gap(), hot.tools(), reading, cancel);
+        page.tools(parts, Parts.gap(), reading, cancel);
         getChildren().setAll(page);
         Parts.style(this, KeySpaceView.class, "Keyspace.css");
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
-        updates = Changes.follow(this::show, viewModel.state(), hotKeys.state())
+        updates = Changes.follow(this::show, viewModel.state())
                 // the details of a live key must not stay beside the rows of a file
                 .and(viewModel
                         .state()
@@ -111,17 +106,15 @@ public final class KeySpaceView extends StackPane {
     private void choose(Part part) {
         shown = part;
         page.closeDetails();
-        if (part == Part.HOT) {
-            hot.prepare();
-        }
+
         show();
     }
 
     /** Called once per frame while the page is shown. */
     public void pulse() {
         prefixes.pulse();
-        hot.pulse();
-        if (viewModel.state().get().isReading() && shown != Part.HOT) {
+
+        if (viewModel.state().get().isReading()) {
             viewModel.place().ifPresent(place -> page.say(words.progress(place), ""));
         }
     }
@@ -133,20 +126,14 @@ public final class KeySpaceView extends StackPane {
 
     private void show() {
         KeySpaceViewModel.State state = viewModel.state().get();
-        Parts.show(hot.tools(), shown == Part.HOT);
-        Parts.show(reading, shown != Part.HOT && !state.isReading());
+
+        Parts.show(reading, !state.isReading());
         Parts.show(masters, state.failure().isPresent() || masters.isSelected());
-        Parts.show(cancel, shown != Part.HOT && state.isReading());
+        Parts.show(cancel, state.isReading());
         parts.getChildren().stream()
                 .filter(button -> button.getUserData() == Part.GROWTH)
                 .forEach(button -> Parts.show(button, state.before().isPresent()));
-        if (shown == Part.HOT) {
-            page.note(hot.notes());
-            Summary summary = hot.summary();
-            page.say(summary.answer(), summary.detail());
-            hot.table().ifPresentOrElse(this::list, this::clear);
-            return;
-        }
+
         state.keys().ifPresentOrElse(keys -> show(keys, state), () -> {
             page.say(
                     texts.get(state.isReading() ? "asking" : "empty"),
@@ -181,7 +168,7 @@ public final class KeySpaceView extends StackPane {
                 list(KeyTables.growth(before, report));
                 yield words.growth(before, report);
             }
-            case PREFIXES, HOT -> {
+            case PREFIXES -> {
                 prefixes.show(report.prefixes());
                 body.getChildren().setAll(prefixes);
                 yield words.largestPrefix(report);
@@ -206,7 +193,7 @@ public final class KeySpaceView extends StackPane {
                         .map(keys -> keys.report().largestIn(row.text("slot")))
                         .orElse(List.of())
                 : List.of();
-        boolean isOfFile = shown != Part.HOT && viewModel.state().get().isOfFiles();
+        boolean isOfFile = viewModel.state().get().isOfFiles();
         page.showDetails(texts.get("details." + shown, row.cells().getFirst()), details.of(row, inside, isOfFile));
     }
 

@@ -37,10 +37,7 @@ public final class NodesView extends StackPane {
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
 
     private static final long MILLIS_PER_SECOND = 1_000;
-    /** As in the style sheet. */
-    private static final double ROW_EM = 2;
-    /** Header, margins, and half of the divider above. */
-    private static final double AROUND_EM = 4.4;
+
     /** All other columns are figures. */
     private static final Set<String> WORDS = Set.of("shard", "name", "role", "version");
 
@@ -190,11 +187,6 @@ public final class NodesView extends StackPane {
 
     public void dispose() {
         updates.unsubscribe();
-    }
-
-    /** The height at which all rows are visible, in pixels. */
-    public double wantedHeight() {
-        return (rows.size() * ROW_EM + AROUND_EM) * ruler.getFont().getSize();
     }
 
     /** @param keepsOrder while the pointer is over the table: a click must not hit another node */

@@ -2,12 +2,15 @@ package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Changes;
@@ -17,18 +20,18 @@ import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
 
 /**
- * The strip of the window about changes: operations that were left, the one under way or else the staged plan, and what went wrong. Not there at
+ * The part of the column about changes: operations that were left, the one under way or else the staged plan, and what went wrong. Not there at
  * all while there is nothing to tell.
  */
 public final class OperationStrip extends VBox {
-    private static final double TIGHT_BELOW_EM = 76;
 
     /** A look at the cluster that takes no longer is not shown: the window would only flicker. */
     private static final long PATIENCE_MICROS = 300_000;
 
     private final StripContext context;
     private final OperationsViewModel model;
-    private final StripShape shape = new StripShape();
+    private final BooleanProperty folded = new SimpleBooleanProperty();
+    private final ReadOnlyBooleanWrapper filling = new ReadOnlyBooleanWrapper();
     private final UnfinishedBar left;
     private final RunningView running;
     private final StagedView staged;
@@ -40,8 +43,9 @@ public final class OperationStrip extends VBox {
         this.context = context;
         model = context.model();
         left = new UnfinishedBar(context);
-        running = new RunningView(context, shape);
-        staged = new StagedView(context, shape);
+        running = new RunningView(context, folded);
+        staged = new StagedView(context, folded);
+        VBox.setVgrow(staged, Priority.ALWAYS);
         setId("operation-strip");
         getStyleClass().addAll("panel", "operation-strip");
         Parts.style(this, PlanPreviewView.class, "Plan.css");
@@ -51,7 +55,9 @@ public final class OperationStrip extends VBox {
         setAccessibleText(context.messages().get("strip.name"));
         StagedPlanViewModel plan = model.staged();
         subscription = Subscription.combine(
-                shape.folded().subscribe((before, after) -> arrange()),
+                folded.subscribe((before, after) -> arrange()),
+                // a new plan shows its details
+                plan.staged().map(Optional::isPresent).subscribe(isStaged -> folded.set(false)),
                 Changes.follow(
                         this::arrange,
                         model.left().left(),
@@ -68,12 +74,12 @@ public final class OperationStrip extends VBox {
 
     /** Whether it shows its details, as far as it has any. */
     public BooleanProperty folded() {
-        return shape.folded();
+        return folded;
     }
 
-    /** @param em size of the window's font in pixels */
-    public void fit(double em) {
-        shape.tight().set(getWidth() > 0 && getWidth() < TIGHT_BELOW_EM * em);
+    /** Whether it shows a plan with its details, which needs the whole column. */
+    public ReadOnlyBooleanProperty filling() {
+        return filling.getReadOnlyProperty();
     }
 
     /** Called once per frame. */
@@ -108,6 +114,7 @@ public final class OperationStrip extends VBox {
         }
         boolean isNext = hasPlan && !model.running().isUnderWay();
         running.setBrief(isNext);
+        VBox.setVgrow(running, isNext ? Priority.NEVER : Priority.ALWAYS);
         if (isNext) {
             parts.add(staged);
         }
@@ -116,6 +123,7 @@ public final class OperationStrip extends VBox {
             getChildren().setAll(parts);
         }
         needed.set(!parts.isEmpty());
+        filling.set(isNext && !folded.get());
     }
 
     private Node problem(StagingProblem problem) {
@@ -123,10 +131,10 @@ public final class OperationStrip extends VBox {
         HBox note = RunningView.note(Tone.DANGER, "mdi2a-alert", "", words);
         note.setId("operation-problem");
         // it may hold a command that another person has to run
-        note.getChildren()
-                .addAll(
-                        context.icon("problem.copy", "mdi2c-content-copy", () -> Clip.copy(words)),
-                        context.icon("problem.dismiss", "mdi2c-close", model.staged()::dismissProblem));
+        RunningView.addButtons(
+                note,
+                context.icon("problem.copy", "mdi2c-content-copy", () -> Clip.copy(words)),
+                context.icon("problem.dismiss", "mdi2c-close", model.staged()::dismissProblem));
         return note;
     }
 }

@@ -117,15 +117,6 @@ final class OperationWords {
         return reasons.stream().map(this::reason).collect(Collectors.joining(get("separator")));
     }
 
-    /** The same without what the slots hold, for a narrow window. */
-    String brief(StagedPlan plan, OperationPace pace) {
-        SlotSet moved = plan.plan().movedSlots();
-        return moved.isEmpty()
-                ? summary(plan, pace)
-                : get("summary.slots", moved.size(), count(moved.size())) + " · "
-                        + quantities.duration(plan.time(pace));
-    }
-
     /** The amounts of a plan in one line. */
     String summary(StagedPlan plan, OperationPace pace) {
         SlotSet moved = plan.plan().movedSlots();

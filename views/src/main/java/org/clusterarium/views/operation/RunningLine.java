@@ -5,9 +5,9 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
@@ -19,8 +19,8 @@ final class RunningLine extends HBox {
     private final OperationWords words;
     private final FontIcon icon = new FontIcon("mdi2c-circle-outline");
     private final ProgressBar bar = new ProgressBar(0);
-    private final Label figures = Parts.fixedLabel("", "operation-figure", "operation-line-figure");
-    private final Label status = Parts.fixedLabel("", "operation-status");
+    private final Label figures = Parts.fixedLabel("", "operation-figure");
+    private final Label status = Parts.fixedLabel("", "small");
     private final boolean move;
 
     RunningLine(StripContext context, Plan plan, PlanStep what) {
@@ -29,27 +29,17 @@ final class RunningLine extends HBox {
         move = what instanceof PlanStep.MoveSlots;
         bar.getStyleClass().add("operation-bar");
         getChildren().add(icon);
+        VBox content = new VBox();
         if (what instanceof PlanStep.MoveSlots moved) {
-            SlotMove pair = moved.move();
-            Label slots = Parts.label(words.slots(pair.slots()), "muted");
-            slots.setMinWidth(0);
-            getChildren()
-                    .addAll(
-                            context.tag(plan, pair.source()),
-                            new FontIcon("mdi2a-arrow-right"),
-                            context.tag(plan, pair.target()),
-                            slots);
+            Label slots = Parts.label(words.slots(moved.move().slots()), "muted");
+            content.getChildren()
+                    .addAll(context.pair(plan, moved.move()), slots, Parts.row("operation-line", bar, figures));
         } else {
-            Label text = new Label(words.step(what));
-            text.setMinWidth(0);
-            getChildren().add(text);
+            content.getChildren().add(Parts.paragraph(words.step(what)));
         }
-        getChildren().add(Parts.gap());
-        if (move) {
-            HBox.setHgrow(bar, Priority.NEVER);
-            getChildren().addAll(bar, figures);
-        }
-        getChildren().add(status);
+        content.getChildren().add(status);
+        HBox.setHgrow(content, Priority.ALWAYS);
+        getChildren().add(content);
     }
 
     void show(OperationSummary.Line line, OperationSummary operation) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -26,14 +27,13 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
-import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.FindingWords;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The operation under way, or the one that ended: progress and controls in one row, what it waits for or why it failed, and its lines. */
+/** The operation under way, or the one that ended: progress, what it waits for or why it failed, its lines, and its buttons. */
 final class RunningView extends VBox {
     private static final int MOST_LINES = 120;
     /** Ranges that are listed of slots whose keys were left. */
@@ -41,13 +41,13 @@ final class RunningView extends VBox {
 
     private final StripContext context;
     private final RunningOperationViewModel model;
-    private final StripShape shape;
+    private final BooleanProperty folded;
     private final Pill phase = new Pill("", Tone.INFO);
-    private final Label title = Parts.fixedLabel("", "operation-title");
+    private final Label title = Parts.paragraph("", "operation-title");
     private final ProgressBar bar = new ProgressBar();
-    private final FittingLabel figures = new FittingLabel("operation-summary");
+    private final Label figures = Parts.paragraph("", "operation-summary");
     private final PaceControl pace;
-    private final HBox buttons = Parts.row("operation-row");
+    private final HBox buttons = Parts.row("operation-buttons");
     private final VBox notes = Parts.column("operation-notes");
     private final VBox lines = Parts.column("operation-lines");
     private final DetailsScroll scroll = new DetailsScroll(lines);
@@ -57,21 +57,22 @@ final class RunningView extends VBox {
     private String shownLines = "";
     private int shownDone;
 
-    RunningView(StripContext context, StripShape shape) {
+    RunningView(StripContext context, BooleanProperty folded) {
         this.context = context;
-        this.shape = shape;
+        this.folded = folded;
         model = context.model().running();
         setId("running-operation");
         getStyleClass().add("operation-part");
         phase.setId("operation-phase");
-        figures.setTextId("operation-figures");
+        figures.setId("operation-figures");
         bar.getStyleClass().add("operation-bar");
         pace = new PaceControl(context.words());
         pace.setOnChange(model::setPace);
-        buttons.setMinWidth(USE_PREF_SIZE);
+        bar.setMaxWidth(Double.MAX_VALUE);
+        bar.setMinHeight(USE_PREF_SIZE);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         subscription = Subscription.combine(
-                Changes.follow(this::arrange, shape.folded(), shape.tight()),
+                Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
@@ -85,23 +86,9 @@ final class RunningView extends VBox {
     }
 
     private void arrange() {
-        List<Node> parts = new ArrayList<>();
-        boolean tight = shape.tight().get();
-        boolean folded = isBrief || shape.folded().get();
-        if (tight) {
-            parts.add(StripContext.row(phase, title, Parts.gap(), context.fold(shape), buttons));
-            parts.add(StripContext.row(bar, figures, Parts.gap()));
-            if (!folded) {
-                parts.add(StripContext.row(pace));
-            }
-        } else {
-            parts.add(StripContext.row(phase, title, bar, figures, Parts.gap(), pace, context.fold(shape), buttons));
-        }
-        parts.add(notes);
-        if (!folded) {
-            parts.add(scroll);
-        }
-        getChildren().setAll(parts);
+        getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)), bar, figures, notes);
+        getChildren().addAll(isBrief || folded.get() ? List.of(StripContext.filler()) : List.of(scroll, pace));
+        getChildren().add(buttons);
     }
 
     void dispose() {
@@ -121,7 +108,7 @@ final class RunningView extends VBox {
         bar.setProgress(operation.fraction());
         bar.setAccessibleText(title.getText());
         Pill.setTone(bar, tone);
-        figures.setWordings(figures(words, operation));
+        figures.setText(figures(words, operation));
         Parts.show(pace, model.hasPace());
         pace.show(operation.progress().pace());
         showButtons(operation);
@@ -139,7 +126,7 @@ final class RunningView extends VBox {
         };
     }
 
-    private static List<String> figures(OperationWords words, OperationSummary operation) {
+    private static String figures(OperationWords words, OperationSummary operation) {
         OperationProgress progress = operation.progress();
         List<String> parts = new ArrayList<>();
         int steps = progress.state().operation().steps().size();
@@ -157,7 +144,7 @@ final class RunningView extends VBox {
             parts.add(words.get(
                     "running.left", words.duration(progress.remainingMillis().getAsLong())));
         }
-        String brief = String.join(" · ", parts);
+
         if (progress.movedKeys() > 0) {
             parts.add(
                     1,
@@ -166,7 +153,7 @@ final class RunningView extends VBox {
                             words.count(progress.movedKeys())));
             parts.add(2, words.get("running.rate", words.count(Math.round(progress.keysPerSecond()))));
         }
-        return List.of(String.join(" · ", parts), brief, parts.getFirst(), "");
+        return String.join(" · ", parts);
     }
 
     private void showButtons(OperationSummary operation) {
@@ -279,7 +266,7 @@ final class RunningView extends VBox {
         HBox note = note(Tone.INFO, "mdi2a-account-wrench", what, help);
         Button done = context.button("running.handOver.done", "mdi2c-check", model::proceed, "accent");
         done.setId("operation-hand-over-done");
-        note.getChildren().add(done);
+        addButtons(note, done);
         return note;
     }
 
@@ -292,7 +279,7 @@ final class RunningView extends VBox {
                 Tone.WARN, "mdi2a-alert", words.get("running.differs", awaited), words.get("running.differs.help"));
         Button accept = context.button("running.differs.accept", "mdi2c-check", model::proceed);
         accept.setId("operation-accept-difference");
-        note.getChildren().add(accept);
+        addButtons(note, accept);
         return note;
     }
 
@@ -308,6 +295,11 @@ final class RunningView extends VBox {
         HBox note = Parts.row("operation-note", new FontIcon(icon), texts);
         Pill.setTone(note, tone);
         return note;
+    }
+
+    /** Puts them below the text of a {@link #note}. */
+    static void addButtons(HBox note, Node... buttons) {
+        ((VBox) note.getChildren().getLast()).getChildren().add(Parts.flow(buttons));
     }
 
     private void showLines(OperationSummary operation) {

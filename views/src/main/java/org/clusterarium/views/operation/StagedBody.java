@@ -1,13 +1,12 @@
 package org.clusterarium.views.operation;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import javafx.geometry.HPos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -22,7 +21,6 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.plan.PlanStory;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The details of a staged plan: what will be done, the nodes before and after, and what to know. */
 final class StagedBody {
@@ -45,114 +43,62 @@ final class StagedBody {
         risks = risks(plan, preview, story);
     }
 
-    /** Beside each other, each scrolled by itself; or below each other, scrolled as one. */
-    Region arranged(boolean stacked) {
-        if (stacked) {
-            VBox all = Parts.column(
-                    "operation-stack",
-                    title("staged.moves"),
-                    steps,
-                    title("staged.nodes"),
-                    nodes,
-                    title("staged.risks"),
-                    risks);
-            return new DetailsScroll(all);
-        }
-        return Parts.row(
-                "operation-body",
+    /** The risks come first: nobody should have to scroll to them. */
+    Region scrolled() {
+        return new DetailsScroll(Parts.column(
+                "operation-stack",
+                section("staged.risks", risks, "staged-risks"),
                 section("staged.moves", steps, "staged-steps"),
-                section("staged.nodes", nodes, "staged-nodes"),
-                section("staged.risks", risks, "staged-risks"));
-    }
-
-    private Label title(String key) {
-        return Parts.label(words.get(key), "section-title");
+                section("staged.nodes", nodes, "staged-nodes")));
     }
 
     private Region section(String title, Region content, String id) {
-        DetailsScroll scroll = new DetailsScroll(content);
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        VBox box = Parts.column("operation-section", title(title), scroll);
+        VBox box = Parts.column("operation-section", Parts.label(words.get(title), "section-title"), content);
         box.setId(id);
-        HBox.setHgrow(box, Priority.ALWAYS);
         return box;
-    }
-
-    private static GridPane grid(boolean... growing) {
-        GridPane grid = new GridPane();
-        grid.getStyleClass().add("operation-grid");
-        for (boolean grows : growing) {
-            ColumnConstraints column = new ColumnConstraints();
-            column.setHgrow(grows ? Priority.ALWAYS : Priority.NEVER);
-            grid.getColumnConstraints().add(column);
-        }
-        return grid;
-    }
-
-    /** @param key empty for figures that were not taken */
-    private Label column(String key) {
-        Label label = figure(key.isEmpty() ? "" : words.get(key));
-        label.getStyleClass().addAll("muted", "small");
-        return label;
-    }
-
-    private static Label figure(String text) {
-        Label label = Parts.fixedLabel(text, "operation-figure");
-        GridPane.setHalignment(label, HPos.RIGHT);
-        return label;
     }
 
     // what will be done
 
     private Region steps(StagedPlan plan) {
-        GridPane grid = grid(false, false, false, true, false, false, false, false);
+        VBox box = Parts.column("operation-section");
+        List<Node> lines = box.getChildren();
         List<PlanStep> steps = plan.plan().steps();
         int move = 0;
-        int row = 0;
-        if (!plan.plan().moves().isEmpty()) {
-            grid.addRow(
-                    row++,
-                    new Label(),
-                    new Label(),
-                    new Label(),
-                    new Label(),
-                    column("column.slots"),
-                    column(plan.preview().movedKeys().isPresent() ? "column.keys" : ""),
-                    column(plan.preview().movedBytes().isPresent() ? "column.bytes" : ""));
-        }
         for (PlanStep step : steps.subList(0, Math.min(MOST_LINES, steps.size()))) {
             if (step instanceof PlanStep.MoveSlots) {
                 MovePreview moved = plan.preview().moves().get(move++);
-                addMove(grid, row++, plan, moved);
-                grid.add(slots(moved.move()), 0, row++, 7, 1);
-                Optional<String> why = words.why(plan.plan(), moved.move());
-                if (why.isPresent()) {
-                    grid.add(PlanPreviewView.reason(why.get()), 0, row++, 7, 1);
-                }
+                lines.addAll(List.of(move(plan, moved.move()), Parts.paragraph(figures(moved)), slots(moved.move())));
+                words.why(plan.plan(), moved.move())
+                        .map(PlanPreviewView::reason)
+                        .ifPresent(lines::add);
             } else {
-                addStep(grid, row++, plan, step);
+                lines.add(step(plan, step));
             }
         }
         if (steps.size() > MOST_LINES) {
-            String more = words.get("staged.more", words.count(steps.size() - MOST_LINES));
-            grid.add(Parts.label(more, "muted"), 0, row, 8, 1);
+            lines.add(Parts.paragraph(words.get("staged.more", words.count(steps.size() - MOST_LINES)), "muted"));
         }
-        return grid;
+        return box;
     }
 
-    private void addMove(GridPane grid, int row, StagedPlan plan, MovePreview move) {
-        grid.addRow(
-                row,
-                context.tag(plan.plan(), move.move().source()),
-                new FontIcon("mdi2a-arrow-right"),
-                context.tag(plan.plan(), move.move().target()),
-                new Label(),
-                figure(words.count(move.move().slots().size())),
-                figure(move.keys().isPresent() ? words.count(move.keys().getAsLong()) : ""),
-                figure(move.bytes().isPresent() ? words.bytes(move.bytes().getAsLong()) : ""));
+    private HBox move(StagedPlan plan, SlotMove move) {
+        FlowPane pair = context.pair(plan.plan(), move);
+        HBox.setHgrow(pair, Priority.ALWAYS);
+        HBox line = Parts.row("operation-line", pair);
         if (plan.draft().isPresent()) {
-            grid.add(remove(() -> context.model().staged().remove(move.move())), 7, row);
+            line.getChildren().add(remove(() -> context.model().staged().remove(move)));
         }
+        return line;
+    }
+
+    /** Those that were taken. */
+    private String figures(MovePreview move) {
+        List<String> figures = new ArrayList<>(List.of(
+                words.get("figure.slots", words.count(move.move().slots().size()))));
+        move.keys().ifPresent(keys -> figures.add(words.get("figure.keys", words.count(keys))));
+        move.bytes().ifPresent(bytes -> figures.add(words.bytes(bytes)));
+        return String.join(" · ", figures);
     }
 
     /** Below the nodes, whose names may leave no room beside them. */
@@ -170,13 +116,15 @@ final class StagedBody {
         return slots;
     }
 
-    private void addStep(GridPane grid, int row, StagedPlan plan, PlanStep step) {
-        Label label = Parts.label(words.step(step), isWaiting(step) ? "muted" : "operation-step");
-        label.setWrapText(true);
-        grid.add(label, 0, row, 7, 1);
+    private HBox step(StagedPlan plan, PlanStep step) {
+        HBox line = Parts.row(
+                "operation-line",
+                Parts.paragraph(words.step(step), isWaiting(step) ? "muted" : "operation-step"),
+                Parts.gap());
         if (step instanceof PlanStep.Replicate replicate && plan.draft().isPresent()) {
-            grid.add(remove(() -> context.model().staged().removeReplica(replicate.node())), 7, row);
+            line.getChildren().add(remove(() -> context.model().staged().removeReplica(replicate.node())));
         }
+        return line;
     }
 
     private static boolean isWaiting(PlanStep step) {
@@ -199,9 +147,7 @@ final class StagedBody {
         for (PlanStaleness.Difference difference : plan.staleness().differences()) {
             Pill pill = new Pill(words.get("staged.stale"), difference.blocking() ? Tone.DANGER : Tone.WARN);
             Label text = Parts.paragraph(words.reason(difference.reason()));
-            HBox.setHgrow(text, Priority.ALWAYS);
-            HBox line = Parts.row("plan-line", pill, text);
-            box.getChildren().add(line);
+            box.getChildren().addAll(pill, text);
         }
         box.getChildren().add(preview.warnings(story));
         return box;

@@ -3,11 +3,13 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -16,13 +18,11 @@ import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.kordamp.ikonli.javafx.FontIcon;
 
-/** What is staged: its amounts in one row with what can be done about it, and the details below. */
+/** What is staged: its amounts, the details, and at the bottom what can be done about it. */
 final class StagedView extends VBox {
     private final StripContext context;
     private final OperationsViewModel model;
@@ -31,33 +31,33 @@ final class StagedView extends VBox {
     private final HBox applyHolder;
     private final Button operate;
     private final PaceControl pace;
-    private final FittingLabel summary = new FittingLabel("operation-summary");
+    private final Label summary = Parts.paragraph("", "operation-summary");
     private Label looked = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
     private final Subscription subscription;
-    private final StripShape shape;
+    private final BooleanProperty folded;
 
-    StagedView(StripContext context, StripShape shape) {
+    StagedView(StripContext context, BooleanProperty folded) {
         this.context = context;
-        this.shape = shape;
+        this.folded = folded;
         model = context.model();
         words = context.words();
         setId("staged-plan");
         getStyleClass().add("operation-part");
-        summary.setTextId("staged-summary");
+        summary.setId("staged-summary");
         pace = new PaceControl(words);
         pace.setOnChange(model.pace()::set);
         apply = context.button("staged.apply", "mdi2p-play", model::apply, "accent");
         applyHolder = StripContext.holder(apply);
         operate = context.button("staged.operate", "", context.operate());
+        operate.setMaxWidth(Double.MAX_VALUE);
         subscription = Subscription.combine(
                 model.staged().staged().subscribe(value -> build()),
                 model.staged().looking().subscribe(value -> build()),
                 model.staged().counts().subscribe(this::tell),
                 model.staged().lookingAtKeys().subscribe((before, after) -> build()),
                 model.staged().keysSeen().subscribe(this::tellKeys),
-                shape.folded().subscribe((before, after) -> build()),
-                shape.tight().subscribe((before, after) -> build()),
+                folded.subscribe((before, after) -> build()),
                 model.starting().subscribe(value -> update()),
                 model.pace().subscribe(chosen -> {
                     pace.show(chosen);
@@ -75,13 +75,16 @@ final class StagedView extends VBox {
         if (plan.isPresent()) {
             Parts.show(pace, !plan.get().plan().movedSlots().isEmpty());
             List<Node> parts = new ArrayList<>(header(plan.get(), looking));
-            plan.get().harms().forEach(harm -> parts.add(consent(harm)));
-            if (!shape.folded().get()) {
-                Region body = new StagedBody(context, plan.get())
-                        .arranged(shape.tight().get());
+            if (folded.get()) {
+                parts.add(StripContext.filler());
+            } else {
+                Region body = new StagedBody(context, plan.get()).scrolled();
                 VBox.setVgrow(body, Priority.ALWAYS);
-                parts.add(body);
+                parts.addAll(List.of(body, pace));
             }
+            plan.get().harms().forEach(harm -> parts.add(consent(harm)));
+            // the way to operate goes away when it is pressed: above the last row, it moves nothing under the pointer
+            parts.addAll(List.of(operate, buttons(plan.get())));
             getChildren().setAll(parts);
             update();
         } else if (looking) {
@@ -114,7 +117,7 @@ final class StagedView extends VBox {
     private HBox lookingLine() {
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.getStyleClass().add("operation-wheel");
-        looked = Parts.label("", "operation-title");
+        looked = Parts.paragraph("");
         tell(model.staged().counts().get());
         HBox line = StripContext.row(
                 wheel, looked, Parts.gap(), context.button("staged.stop", "", model.staged()::stopLooking));
@@ -123,53 +126,37 @@ final class StagedView extends VBox {
     }
 
     private List<Node> header(StagedPlan plan, boolean looking) {
-        Label title = Parts.fixedLabel(words.get("staged.title", words.kind(plan.plan())), "operation-title");
+        Label title = Parts.paragraph(words.get("staged.title", words.kind(plan.plan())), "operation-title");
         summarize();
+        FlowPane pills = Parts.flow(pills(plan, looking).toArray(Node[]::new));
+        Parts.show(pills, !pills.getChildren().isEmpty());
+        return List.of(StripContext.row(title, Parts.gap(), context.fold(folded)), summary, pills);
+    }
+
+    private HBox buttons(StagedPlan plan) {
         Button undo = context.icon("staged.undo", "mdi2u-undo-variant", model.staged()::undo);
         undo.setDisable(!model.staged().undoable().get());
-        Button discard = context.helped("staged.discard", "", model.staged()::clear);
-        List<Node> tools = new ArrayList<>(List.of(undo));
+        HBox tools = Parts.row("operation-holder", undo);
         context.save()
                 .apply(plan.plan())
-                .ifPresent(save -> tools.add(context.icon("staged.save", "mdi2c-content-save-outline", save)));
+                .ifPresent(save ->
+                        tools.getChildren().add(context.icon("staged.save", "mdi2c-content-save-outline", save)));
         context.rehearse()
                 .apply(plan.plan())
-                .ifPresent(rehearse -> tools.add(context.icon("staged.rehearse", "mdi2t-test-tube", rehearse)));
-        FontIcon icon = new FontIcon("mdi2c-clipboard-list-outline");
-        // the way to operate goes away when it is pressed: first of all, it moves nothing under the pointer
-        List<Node> ends = List.of(context.fold(shape), discard, applyHolder);
-        if (!shape.tight().get()) {
-            HBox row = StripContext.row(icon, title, summary);
-            row.getChildren().addAll(pills(plan, looking));
-            row.getChildren().addAll(Parts.gap(), operate, pace);
-            row.getChildren().addAll(tools);
-            row.getChildren().addAll(ends);
-            return List.of(row);
-        }
-        HBox first = StripContext.row(icon, title);
-        if (shape.folded().get()) {
-            first.getChildren().addAll(pills(plan, looking));
-        }
-        first.getChildren().addAll(Parts.gap(), operate);
-        first.getChildren().addAll(ends);
-        if (shape.folded().get()) {
-            return List.of(first);
-        }
-        HBox second = StripContext.row(summary);
-        second.getChildren().addAll(pills(plan, looking));
-        HBox third = StripContext.row(pace, Parts.gap());
-        third.getChildren().addAll(tools);
-        return List.of(first, second, third);
+                .ifPresent(rehearse ->
+                        tools.getChildren().add(context.icon("staged.rehearse", "mdi2t-test-tube", rehearse)));
+        HBox row = StripContext.row(
+                context.helped("staged.discard", "", model.staged()::clear), tools, Parts.gap(), applyHolder);
+        row.getStyleClass().add("operation-buttons");
+        return row;
     }
 
     private void summarize() {
         model.staged()
                 .staged()
                 .get()
-                .ifPresent(plan -> summary.setWordings(List.of(
-                        words.summary(plan, model.pace().get()),
-                        words.brief(plan, model.pace().get()),
-                        "")));
+                .ifPresent(
+                        plan -> summary.setText(words.summary(plan, model.pace().get())));
     }
 
     private List<Node> pills(StagedPlan plan, boolean looking) {

@@ -2,12 +2,17 @@ package org.clusterarium.views.operation;
 
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.NodeGlyph;
@@ -62,6 +67,11 @@ public record StripContext(
         return tag;
     }
 
+    /** The source and the target of a move. Long names take two lines. */
+    FlowPane pair(Plan plan, SlotMove move) {
+        return Parts.flow(tag(plan, move.source()), new FontIcon("mdi2a-arrow-right"), tag(plan, move.target()));
+    }
+
     Button button(String id, String icon, Runnable action, String... styles) {
         Button button =
                 Parts.button("operation-" + id.substring(id.indexOf('.') + 1), messages.get(id), action, "compact");
@@ -80,9 +90,18 @@ public record StripContext(
     }
 
     /** Shows or hides the details. */
-    Button fold(StripShape shape) {
-        String icon = shape.folded().get() ? "mdi2c-chevron-up" : "mdi2c-chevron-down";
-        return icon("staged.fold", icon, shape::turn);
+    Button fold(BooleanProperty folded) {
+        return icon(
+                "staged.fold",
+                folded.get() ? "mdi2c-chevron-up" : "mdi2c-chevron-down",
+                () -> folded.set(!folded.get()));
+    }
+
+    /** Takes the spare height, so that the buttons after it are always at the bottom. */
+    static Region filler() {
+        Region filler = new Region();
+        VBox.setVgrow(filler, Priority.ALWAYS);
+        return filler;
     }
 
     Button icon(String id, String icon, Runnable action) {

@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -68,11 +70,11 @@ final class UnfinishedBar extends VBox {
         StripContext.allow(
                 resumeHolder, resume, obstacle.or(() -> blocked(words, operation)), words.get("left.resume.help"));
         StripContext.allow(backHolder, back, obstacle, words.get("left.back.help"));
-        note.getChildren().add(leave);
+        List<Node> buttons = new ArrayList<>(List.of(resumeHolder, backHolder, leave));
         if (shown.equals(Optional.of(Obstacle.OBSERVE))) {
-            note.getChildren().add(context.button("staged.operate", "", context.operate()));
+            buttons.add(context.button("staged.operate", "", context.operate()));
         }
-        note.getChildren().addAll(backHolder, resumeHolder);
+        RunningView.addButtons(note, buttons.toArray(Node[]::new));
         getChildren().add(note);
         model.left()
                 .problem()

@@ -21,6 +21,11 @@ public final class Segments<T> extends HBox {
         getStyleClass().add("arrangements");
     }
 
+    /** Presses the button of a value that was chosen elsewhere. */
+    public void select(T value) {
+        getChildren().forEach(button -> ((ToggleButton) button).setSelected(value.equals(button.getUserData())));
+    }
+
     /** Offers these values. If they are those of before, the buttons stay as they are. */
     public void offer(List<T> values, T chosen) {
         if (getChildren().stream().map(Node::getUserData).toList().equals(values)) {

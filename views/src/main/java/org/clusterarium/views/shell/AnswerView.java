@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -12,6 +13,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.FontWeight;
+import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.Standing;
@@ -24,28 +27,35 @@ import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.fleet.FleetViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.theme.Typeface;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** How the deployment is: shape, word and colour, and the reason in one sentence. The menu of the state announces work. */
 final class AnswerView extends HBox {
+    private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+    /** The size of {@code .page-answer} in the style sheet. */
+    private static final double ANSWER_EM = 1.85;
+
     private static final List<Long> WORK_MINUTES = List.of(15L, 60L, 240L);
 
+    private final WindowViewModel window;
     private final HealthViewModel health;
     private final MomentViewModel moment;
     private final Messages messages;
     private final HealthWords words;
     private final MenuButton state = new MenuButton();
     private final StackPane sign = new StackPane();
-    private final Label answer = Parts.paragraph("", "page-answer");
+    private final Label answer = Parts.label("", "page-answer");
     private final MomentView next;
     private final FleetViewModel fleet;
     private final Subscription updates;
-    private boolean isBrief;
+    private final HBox line = Parts.row("answer-line", state, answer);
 
     /** @param next what happens now, and what it waits for */
     AnswerView(WindowViewModel window, MomentView next, Messages messages) {
+        this.window = window;
         health = window.health();
         moment = window.moment();
         fleet = window.fleet();
@@ -61,7 +71,12 @@ final class AnswerView extends HBox {
         // a menu without items does not open
         state.getItems().setAll(new MenuItem());
         answer.setId("health-reason");
-        VBox words = new VBox(state, answer, next);
+        answer.setWrapText(true);
+        line.widthProperty().subscribe(this::fit);
+        state.widthProperty().subscribe(this::fit);
+        VBox words = new VBox(line, next);
+        words.setMinWidth(0);
+        words.setPrefWidth(0);
         HBox.setHgrow(words, Priority.ALWAYS);
         getChildren().setAll(sign, words);
         updates = health.standing()
@@ -75,7 +90,8 @@ final class AnswerView extends HBox {
 
     private void show(Optional<Standing> standing) {
         setVisible(standing.isPresent());
-        showNext();
+        // without any answer, the program cannot tell what happens now
+        next.setVisible(!health.isSilent());
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);
@@ -94,20 +110,19 @@ final class AnswerView extends HBox {
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
             answer.setText(reason.isEmpty() ? words.meaning(now) : reason);
+            Hint.explain(answer, answer.getText());
+            fit();
             Hint.explain(state, messages.get("health.help"));
             state.setAccessibleText(state.getText() + ": " + answer.getText());
         });
     }
 
-    /** In a low window, the picture needs the room more than the sentence. */
-    void setBrief(boolean brief) {
-        isBrief = brief;
-        showNext();
-    }
-
-    /** Without any answer, the program cannot tell what happens now. */
-    private void showNext() {
-        Parts.show(next, !isBrief && !health.isSilent());
+    /** A sentence that is too long for its line gets two lines of smaller type in the same room. */
+    private void fit() {
+        Text measured = new Text(answer.getText());
+        measured.setFont(Typeface.of(FontWeight.BOLD, ANSWER_EM * window.em()));
+        double room = line.getWidth() - state.getWidth() - window.em();
+        answer.pseudoClassStateChanged(LONG, measured.getLayoutBounds().getWidth() > room);
     }
 
     /** The time at which work ends is that of the moment in which the menu is opened. */

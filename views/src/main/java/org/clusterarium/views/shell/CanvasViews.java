@@ -5,30 +5,23 @@ import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.control.FrameView;
-import org.clusterarium.views.gossip.BeliefsView;
-import org.clusterarium.views.gossip.BeliefsViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.operation.MovingSlots;
-import org.clusterarium.views.operation.NodeMenuItems;
 import org.clusterarium.views.operation.OperationSummary;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.operation.StagedPlan;
 import org.clusterarium.views.slotmap.SlotMapView;
 import org.clusterarium.views.slotmap.SlotMapViewModel;
 import org.clusterarium.views.slotmap.SlotMarks;
-import org.clusterarium.views.timeline.TimelineView;
 import org.clusterarium.views.topology.TopologyView;
 import org.clusterarium.views.topology.TopologyViewModel;
-import org.clusterarium.views.words.Messages;
 
 /** The views that draw on canvases, once per frame. */
 final class CanvasViews {
     private final TopologyView topology;
-    private final CentrePages centre;
+
     private final SlotMapView slotMap;
     private final OperationsViewModel operations;
     private final MomentViewModel moment;
@@ -38,7 +31,6 @@ final class CanvasViews {
     private SlotMarks marks = SlotMarks.NONE;
     private Optional<StagedPlan> markedPlan = Optional.empty();
     private Optional<OperationSummary> markedOperation = Optional.empty();
-    private final TimelineView timeline;
 
     CanvasViews(WindowViewModel window, Locale language) {
         moment = window.moment();
@@ -46,15 +38,11 @@ final class CanvasViews {
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
         topology = new TopologyView(model, language);
-        BeliefsView beliefs = new BeliefsView(new BeliefsViewModel(window.moment(), window.selection()), language);
-        centre = new CentrePages(
-                topology,
-                beliefs,
-                moment.snapshot().map(now -> now.topology().has(Capability.BUS)),
-                Messages.of(WindowView.class, "Shell", language));
-        timeline = new TimelineView(window.timeline(), language);
+
         operations = window.operations();
-        slotMap = new SlotMapView(new SlotMapViewModel(window.moment(), window.selection()), language);
+        SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());
+        slots.heat().measure().bindBidirectional(window.navigation().slotColour());
+        slotMap = new SlotMapView(slots, language);
         slotMap.setMoves(this::moves);
     }
 
@@ -88,19 +76,14 @@ final class CanvasViews {
     }
 
     /** Gestures between the canvases, and the menus of nodes and slots. */
-    void enableMoves(DragViewModel drag, NodeMenuItems items) {
+    void enableMoves(DragViewModel drag, PictureMenus menus) {
         slotMap.setDrag(drag);
         slotMap.setMarks(this::marks);
-        slotMap.setSlotMenu(items::ofSlots);
+        slotMap.setSlotMenu(menus.moves()::ofSlots);
+        slotMap.setNodeMenu(menus::ofNode);
         topology.setDrag(drag);
-    }
-
-    List<FrameView> all() {
-        return List.of(centre, slotMap, timeline);
-    }
-
-    CentrePages centre() {
-        return centre;
+        topology.setNodeMenu(menus::ofNode);
+        topology.setHostMenu(menus::ofHost);
     }
 
     TopologyView topology() {
@@ -109,9 +92,5 @@ final class CanvasViews {
 
     SlotMapView slotMap() {
         return slotMap;
-    }
-
-    TimelineView timeline() {
-        return timeline;
     }
 }

@@ -1,5 +1,6 @@
 package org.clusterarium.views.shell;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -9,9 +10,9 @@ import org.clusterarium.views.futures.FuturesViewModel;
 import org.clusterarium.views.words.Messages;
 
 /**
- * A page about the deployment that is shown, with a tab of its own.
+ * A page about the deployment that is shown.
  *
- * @param id of the tab; its texts are {@code tab.<id>} and {@code action.show.<id>}
+ * @param id its texts are {@code tab.<id>} and {@code action.show.<id>}
  * @param of for which deployments there is something on it
  */
 record DeploymentPage(String id, Place place, Of of, Function<Context, Content> make) {
@@ -20,21 +21,35 @@ record DeploymentPage(String id, Place place, Of of, Function<Context, Content> 
         /** What can be broken: labs on real sockets and simulations. */
         LABS,
         SIMULATIONS,
-        /** What has slots. */
+        /** Nodes that gossip. */
         CLUSTERS,
+        /** What Sentinels watch. */
+        SENTINELS,
         /** Servers that can be asked. */
         SERVERS,
         /** What has a history. */
-        RECORDED,
-        UNRECORDED
+        RECORDED
     }
 
     /** Where the content stands. */
     enum Place {
-        /** In a column at the right of the picture. */
-        BESIDE_PICTURE,
-        /** It has all the room. */
-        WHOLE
+        /** In the column at the right of the picture. */
+        LIVE,
+        PERFORMANCE,
+        DATA,
+        HISTORY,
+        CONFIGURATION,
+        /** In the place of the picture. */
+        TABLES,
+        /** Over every tab. */
+        DRAWER;
+
+        /** Those that are tabs of the top bar, in their order. */
+        static final List<Place> TABS = List.of(LIVE, PERFORMANCE, DATA, HISTORY, CONFIGURATION);
+
+        String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** What pages are made from. */

@@ -7,24 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
-import javafx.util.Subscription;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.views.chaos.ChaosView;
-import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.commandlog.CommandLogView;
 import org.clusterarium.views.commandlog.CommandLogViewModel;
 import org.clusterarium.views.console.ConsoleView;
-import org.clusterarium.views.control.SteadyScroll;
-import org.clusterarium.views.futures.FuturesView;
 import org.clusterarium.views.history.HistoryView;
-import org.clusterarium.views.inspector.InspectorView;
-import org.clusterarium.views.inspector.InspectorViewModel;
 import org.clusterarium.views.investigate.ClientsSubject;
 import org.clusterarium.views.investigate.ConfigurationSubject;
 import org.clusterarium.views.investigate.InvestigationView;
@@ -34,10 +25,10 @@ import org.clusterarium.views.investigate.SlowLogSubject;
 import org.clusterarium.views.investigate.Subject;
 import org.clusterarium.views.key.KeyDetailsViewModel;
 import org.clusterarium.views.key.KeysView;
+import org.clusterarium.views.keyspace.HotKeysView;
 import org.clusterarium.views.keyspace.HotKeysViewModel;
 import org.clusterarium.views.keyspace.KeySpaceView;
 import org.clusterarium.views.keyspace.RowDetails;
-import org.clusterarium.views.lesson.ExperimentView;
 import org.clusterarium.views.metrics.MetricsView;
 import org.clusterarium.views.metrics.MetricsViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -49,47 +40,51 @@ import org.clusterarium.views.timeline.EventsView;
 import org.clusterarium.views.timeline.EventsViewModel;
 import org.clusterarium.views.timeline.MarkWords;
 import org.clusterarium.views.timeline.TimelineView;
-import org.clusterarium.views.whatif.WhatIfView;
 import org.clusterarium.views.wizard.connect.ConnectionStateView;
 import org.clusterarium.views.wizard.connect.ConnectionStateViewModel;
 import org.clusterarium.views.words.Messages;
 
-/** The pages about a deployment, in the order of their tabs. */
+/** The pages about a deployment, in the order of their switches. */
 final class DeploymentPages {
     static final List<DeploymentPage> ALL = List.of(
-            new DeploymentPage("state", Place.BESIDE_PICTURE, Of.ALL, DeploymentPages::state),
-            new DeploymentPage("chaos", Place.BESIDE_PICTURE, Of.LABS, DeploymentPages::chaos),
-            new DeploymentPage("whatif", Place.BESIDE_PICTURE, Of.ALL, DeploymentPages::whatIf),
-            new DeploymentPage("slotmap", Place.BESIDE_PICTURE, Of.CLUSTERS, DeploymentPages::details),
-            new DeploymentPage("experiment", Place.BESIDE_PICTURE, Of.LABS, DeploymentPages::experiment),
-            new DeploymentPage("futures", Place.BESIDE_PICTURE, Of.SIMULATIONS, DeploymentPages::futures),
-            new DeploymentPage("events", Place.WHOLE, Of.ALL, DeploymentPages::events),
-            new DeploymentPage("charts", Place.WHOLE, Of.UNRECORDED, DeploymentPages::charts),
-            new DeploymentPage("history", Place.WHOLE, Of.RECORDED, DeploymentPages::history),
-            new DeploymentPage("slowlog", Place.WHOLE, Of.SERVERS, DeploymentPages::slowLog),
-            new DeploymentPage("clients", Place.WHOLE, Of.SERVERS, DeploymentPages::clients),
-            new DeploymentPage(
-                    "latency",
-                    Place.WHOLE,
-                    Of.SERVERS,
-                    of -> investigation(of, "latency", nodes -> new Reporter(of.language()).latency(nodes))),
-            new DeploymentPage("configuration", Place.WHOLE, Of.SERVERS, DeploymentPages::configuration),
-            new DeploymentPage("keysearch", Place.WHOLE, Of.SERVERS, DeploymentPages::keys),
-            new DeploymentPage("keyspace", Place.WHOLE, Of.SERVERS, DeploymentPages::keySpace),
-            new DeploymentPage("console", Place.WHOLE, Of.SERVERS, DeploymentPages::console),
-            new DeploymentPage("connection", Place.WHOLE, Of.SERVERS, DeploymentPages::connection));
+            new DeploymentPage("chaos", Place.LIVE, Of.LABS, LivePages::chaos),
+            new DeploymentPage("state", Place.LIVE, Of.ALL, LivePages::state),
+            new DeploymentPage("whatif", Place.LIVE, Of.ALL, LivePages::whatIf),
+            new DeploymentPage("experiment", Place.LIVE, Of.LABS, LivePages::experiment),
+            new DeploymentPage("futures", Place.LIVE, Of.SIMULATIONS, LivePages::futures),
+            new DeploymentPage("nodes", Place.TABLES, Of.ALL, LivePages::nodes),
+            new DeploymentPage("beliefs", Place.TABLES, Of.CLUSTERS, LivePages::beliefs),
+            new DeploymentPage("sentinels", Place.TABLES, Of.SENTINELS, LivePages::sentinels),
+            new DeploymentPage("charts", Place.PERFORMANCE, Of.ALL, DeploymentPages::charts),
+            new DeploymentPage("slowlog", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::slowLog),
+            new DeploymentPage("latency", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::latency),
+            new DeploymentPage("clients", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::clients),
+            new DeploymentPage("hotkeys", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::hotKeys),
+            new DeploymentPage("keysearch", Place.DATA, Of.SERVERS, DeploymentPages::keys),
+            new DeploymentPage("keyspace", Place.DATA, Of.SERVERS, DeploymentPages::keySpace),
+            new DeploymentPage("history", Place.HISTORY, Of.RECORDED, DeploymentPages::history),
+            new DeploymentPage("events", Place.HISTORY, Of.ALL, DeploymentPages::events),
+            new DeploymentPage("commands", Place.HISTORY, Of.SERVERS, DeploymentPages::commands),
+            new DeploymentPage("configuration", Place.CONFIGURATION, Of.SERVERS, DeploymentPages::configuration),
+            new DeploymentPage("connection", Place.CONFIGURATION, Of.SERVERS, DeploymentPages::connection),
+            new DeploymentPage("console", Place.DRAWER, Of.SERVERS, DeploymentPages::console));
 
     private DeploymentPages() {}
 
     /** Those that have something to say about the deployment that is shown. */
     static List<DeploymentPage> of(MomentViewModel moment) {
         Optional<Deployment> shown = moment.deployment().get();
-        Set<Of> kinds =
-                EnumSet.of(Of.ALL, shown.flatMap(Deployment::history).isPresent() ? Of.RECORDED : Of.UNRECORDED);
+        Set<Of> kinds = EnumSet.of(Of.ALL);
+        if (shown.flatMap(Deployment::history).isPresent()) {
+            kinds.add(Of.RECORDED);
+        }
+        if (!moment.snapshot().get().sentinels().isEmpty()) {
+            kinds.add(Of.SENTINELS);
+        }
         if (shown.flatMap(Deployment::lab).isPresent()) {
             kinds.add(Of.LABS);
         }
-        if (moment.snapshot().get().topology().has(Capability.SLOTS)) {
+        if (moment.snapshot().get().topology().has(Capability.BUS)) {
             kinds.add(Of.CLUSTERS);
         }
         if (moment.clock().isPresent()) {
@@ -161,49 +156,28 @@ final class DeploymentPages {
                                         })))));
     }
 
+    private static Content latency(Context of) {
+        return investigation(of, "latency", nodes -> new Reporter(of.language()).latency(nodes));
+    }
+
+    private static Content hotKeys(Context of) {
+        WindowViewModel window = of.window();
+        HotKeysViewModel model =
+                new HotKeysViewModel(window.moment(), window.windowThread(), new Reporter(of.language())::hotKeys);
+        HotKeysView view = new HotKeysView(model, of.language(), rowDetails(of));
+        return new Content(view, elapsed -> view.pulse(), view::dispose);
+    }
+
     private static Content keySpace(Context of) {
         WindowViewModel window = of.window();
-        HotKeysViewModel hotKeys =
-                new HotKeysViewModel(window.moment(), window.windowThread(), new Reporter(of.language())::hotKeys);
-        KeyDetailsViewModel key = window.keys().newDetails();
         KeySpaceView view = new KeySpaceView(
-                window.keySpace(),
-                hotKeys,
-                of.language(),
-                window.files(FileAction.OPEN_KEYS)::get,
-                new RowDetails(key, new SlotMover(window, of.language())::about, of.language()));
-        return new Content(view, elapsed -> view.pulse(), () -> {
-            view.dispose();
-            hotKeys.dispose();
-        });
+                window.keySpace(), of.language(), window.files(FileAction.OPEN_KEYS)::get, rowDetails(of));
+        return new Content(view, elapsed -> view.pulse(), view::dispose);
     }
 
-    private static Content state(Context of) {
-        StateColumn view = new StateColumn(of);
-        return new Content(view, view::pulse, view::dispose);
-    }
-
-    private static Content chaos(Context of) {
-        ChaosView view = new ChaosView(
-                new ChaosViewModel(of.window().moment(), of.lab(), of.language()), of.texts(ChaosView.class, "Chaos"));
-        view.setOnFork(of.window().simulating()::fork);
-        return new Content(scrolling(view), elapsed -> {}, view::dispose);
-    }
-
-    private static Content details(Context of) {
-        Messages texts = of.texts(InspectorView.class, "Inspector");
-        InspectorView view = new InspectorView(
-                new InspectorViewModel(of.window().moment(), of.window().selection(), texts), texts);
-        return new Content(view, elapsed -> {}, view::dispose);
-    }
-
-    private static Content whatIf(Context of) {
-        SimulatingViewModel.WhatIf model = of.window().simulating().whatIf(of.language());
-        WhatIfView view = new WhatIfView(model.losses(), model.durations(), of.texts(WhatIfView.class, "WhatIf"));
-        // the letters of a presentation are larger, and push the forecast out of sight
-        Subscription presented =
-                of.window().presenting().subscribe(any -> of.window().onWindowThread(view::revealForecast));
-        return new Content(SteadyScroll.of(scrolling(view)), view::pulse, presented.and(view::dispose)::unsubscribe);
+    private static RowDetails rowDetails(Context of) {
+        return new RowDetails(
+                of.window().keys().newDetails(), new SlotMover(of.window(), of.language())::about, of.language());
     }
 
     private static Content events(Context of) {
@@ -227,24 +201,6 @@ final class DeploymentPages {
         return new Content(scrolling(view), view::pulse, view::dispose);
     }
 
-    private static Content futures(Context of) {
-        FuturesView view = new FuturesView(
-                of.futures(),
-                of.texts(FuturesView.class, "Futures"),
-                of.window()::watch,
-                of.window().simulating()::fork);
-        return new Content(scrolling(view), view::pulse, view::dispose);
-    }
-
-    private static Content experiment(Context of) {
-        ExperimentView view = new ExperimentView(
-                of.window().experiment(),
-                of.texts(ExperimentView.class, "Lesson"),
-                of.window().files(FileAction.OPEN_EXPERIMENT).get(),
-                of.window().files(FileAction.SAVE_EXPERIMENT).get());
-        return new Content(view, elapsed -> {}, view::dispose);
-    }
-
     private static Content keys(Context of) {
         KeysView view = new KeysView(
                 of.window().keys(),
@@ -258,21 +214,18 @@ final class DeploymentPages {
         return new Content(view, view::pulse, view::dispose);
     }
 
-    /** How the servers are reached, and what was sent to them. */
     private static Content connection(Context of) {
         Messages texts = of.texts(ConnectionStateView.class, "Connect");
-        ConnectionStateView state = new ConnectionStateView(
+        ConnectionStateView view = new ConnectionStateView(
                 new ConnectionStateViewModel(of.window().moment(), texts, ZoneId.systemDefault()), texts);
-        CommandLogView commands = new CommandLogView(
+        return new Content(scrolling(view), elapsed -> {}, view::dispose);
+    }
+
+    private static Content commands(Context of) {
+        CommandLogView view = new CommandLogView(
                 new CommandLogViewModel(of.window().moment()), of.texts(CommandLogView.class, "CommandLog"));
-        commands.getStyleClass().add("panel");
-        VBox.setVgrow(commands, Priority.ALWAYS);
-        VBox both = new VBox(state, commands);
-        both.getStyleClass().add("state-column");
-        return new Content(scrolling(both), commands::pulse, () -> {
-            state.dispose();
-            commands.dispose();
-        });
+        view.getStyleClass().add("panel");
+        return new Content(view, view::pulse, view::dispose);
     }
 
     /** As high as its place, or scrolled where the place is lower than the content can be. */

@@ -1,133 +1,187 @@
 package org.clusterarium.views.shell;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.input.MouseEvent;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.futures.FuturesView;
+import org.clusterarium.views.futures.FuturesViewModel;
 import org.clusterarium.views.operation.OperationStrip;
 import org.clusterarium.views.operation.StripContext;
-import org.clusterarium.views.timeline.TimelineViewModel;
+import org.clusterarium.views.shell.DeploymentPage.Place;
+import org.clusterarium.views.timeline.TimelineView;
 import org.clusterarium.views.words.Messages;
 
-/** A deployment: one row of tabs, the chosen page, and the strip about changes. Some pages stand beside the picture, others have all the room. */
-final class DeploymentView extends VBox {
-    private final WindowViewModel window;
-    private final PictureView picture;
-    private final PageTabs tabs;
-    private final HBox bar;
-    private final MomentButton moment;
-    private final StackPane body = new StackPane();
-    private final OperationStrip strip;
-    private final StripPlace place;
-    private final Subscription subscriptions;
+/** A deployment: the chosen tab, the column at its right, and the drawer of the console over both. Only the tab Live has a headline and a timeline. */
+final class DeploymentView extends StackPane {
+    /** Of the height. */
+    private static final double DRAWER_SHARE = 0.5;
 
-    DeploymentView(WindowViewModel window, LabControl lab, Locale language, Runnable operate) {
+    private final WindowViewModel window;
+    private final Navigation navigation;
+    private final DeploymentPage.Context context;
+    private final Messages texts;
+    private final PictureView picture;
+    private final OperationStrip strip;
+    private final SideColumn column;
+    private final HeadlineView headline;
+    private final TimelineView timeline;
+    private final StackPane body = new StackPane();
+    private final RoomyPane room;
+    private final Map<Place, SectionsView> tabs = new EnumMap<>(Place.class);
+    private final SectionsView drawer;
+    private final List<Subscription> subscriptions = new ArrayList<>();
+
+    /**
+     * Makes the view in the present language of the window.
+     *
+     * @param operate switches the connection so that it may be changed
+     * @param lessonColumn holds the lesson while one is given
+     */
+    DeploymentView(WindowViewModel window, LabControl lab, WizardDialogs wizards, Runnable operate, VBox lessonColumn) {
         this.window = window;
-        Messages texts = Messages.of(WindowView.class, "Shell", language);
-        picture = new PictureView(window, lab, language);
-        picture.setOnOpen(() -> selectTab("state"));
-        picture.setOnLargestSlot(slot -> {
-            if (window.keys().chosen().isAvailable()) {
-                window.keys().showSlot(slot);
-                selectTab("keysearch");
+        navigation = window.navigation();
+        Locale language = window.language().get();
+        texts = Messages.of(WindowView.class, "Shell", language);
+        FuturesViewModel futures = new FuturesViewModel(
+                window.moment(),
+                window.deployments(),
+                window.compared(),
+                Messages.of(FuturesView.class, "Futures", language));
+        window.timeline().setNotes(futures::partings);
+        context = new DeploymentPage.Context(window, lab, futures, language);
+        picture = new PictureView(context, wizards);
+        strip = strip(operate);
+        column = new SideColumn(context, strip, lessonColumn);
+        headline = new HeadlineView(window, wizards, column, texts);
+        timeline = timeline();
+        drawer = drawer();
+        body.setMinSize(0, 0);
+        body.setPrefWidth(0);
+        HBox.setHgrow(body, Priority.ALWAYS);
+        HBox middle = Parts.row("pictures", body, column);
+        middle.setMinHeight(0);
+        middle.setPrefHeight(0);
+        VBox.setVgrow(middle, Priority.ALWAYS);
+        room = new RoomyPane(window, Parts.column("deployment", headline, middle, timeline));
+        getChildren().setAll(room);
+        subscriptions.add(navigation.follow(this::arrange));
+        subscriptions.add(window.presenting().subscribe(this::arrange));
+        subscriptions.add(window.keySpace().state().subscribe(state -> {
+            // files may be dropped onto any page
+            if (state.isReading()) {
+                navigation.show("keyspace");
             }
-        });
-        tabs = new PageTabs(
-                DeploymentPages.ALL, new DeploymentPage.Context(window, lab, picture.futures(), language), texts);
-        tabs.setOnSelect(this::show);
-        tabs.addEventFilter(
-                MouseEvent.MOUSE_PRESSED, event -> window.sidePanelShown().set(true));
-        moment = new MomentButton(window.moment(), texts);
-        HBox.setHgrow(tabs, Priority.ALWAYS);
-        bar = new HBox(tabs, moment);
-        bar.getStyleClass().add("page-bar");
-        strip = new OperationStrip(new StripContext(
+        }));
+    }
+
+    private OperationStrip strip(Runnable operate) {
+        return new OperationStrip(new StripContext(
                 window.operations(),
                 window.moment(),
-                Messages.of(OperationStrip.class, "Operation", language),
+                context.texts(OperationStrip.class, "Operation"),
                 operate,
                 plan -> window.savePlan().get().map(save -> () -> save.accept(plan)),
                 window.simulating()::rehearsal));
-        place = new StripPlace(window, strip, body, picture.right(), picture.timelineView());
-        VBox.setVgrow(place, Priority.ALWAYS);
-        getChildren().setAll(bar, place);
-        subscriptions = Subscription.combine(
-                window.keySpace().state().subscribe(state -> {
-                    // files may be dropped onto any page
-                    if (state.isReading()) {
-                        selectTab("keyspace");
-                    }
-                }),
-                window.moment().deployment().subscribe(this::welcome),
-                window.moment()
-                        .snapshot()
-                        .map(now -> now.topology().shape())
-                        .subscribe(shape -> tabs.offer(DeploymentPages.of(window.moment()))),
-                window.presenting().subscribe(this::present));
     }
 
-    private void show(DeploymentPage page, Region content) {
-        boolean isBeside = page.place() == DeploymentPage.Place.BESIDE_PICTURE;
-        if (isBeside) {
-            picture.setColumn(content);
-            picture.arrangeFor(page.id());
+    private TimelineView timeline() {
+        TimelineView view = new TimelineView(window.timeline(), momentButton(), texts.locale());
+        view.getStyleClass().add("panel");
+        view.addTool(window.travel().field());
+        subscriptions.add(new ExportItems(window, texts).follow(view::setExports));
+        return view;
+    }
+
+    private MomentButton momentButton() {
+        MomentButton button = new MomentButton(window.moment(), texts);
+        subscriptions.add(button::dispose);
+        return button;
+    }
+
+    private SectionsView drawer() {
+        SectionsView view = new SectionsView(Place.DRAWER, context);
+        view.getStyleClass().addAll("panel", "drawer");
+        view.showHead(false);
+        view.maxHeightProperty().bind(heightProperty().multiply(DRAWER_SHARE));
+        StackPane.setAlignment(view, Pos.BOTTOM_CENTER);
+        view.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                navigation.console().set(false);
+                event.consume();
+            }
+        });
+        return view;
+    }
+
+    /** A class sees the picture, whichever tab the teacher has left. */
+    private boolean isLive() {
+        return window.presenting().get() || navigation.tab().get() == Place.LIVE;
+    }
+
+    private SectionsView tab() {
+        return tabs.computeIfAbsent(navigation.tab().get(), place -> {
+            SectionsView view = new SectionsView(place, context, momentButton());
+            view.getStyleClass().add("whole-page");
+            return view;
+        });
+    }
+
+    private void arrange() {
+        boolean hasFrame = isLive() && !window.presenting().get();
+        Parts.show(headline, hasFrame);
+        Parts.show(timeline, hasFrame);
+        room.setWanted(hasFrame);
+        Node shown = isLive() ? picture : tab();
+        if (!body.getChildren().contains(shown)) {
+            body.getChildren().setAll(shown);
         }
-        body.getStyleClass().setAll(isBeside ? "picture-page" : "whole-page");
-        body.getChildren().setAll(isBeside ? picture : content);
-    }
-
-    private void showPicture() {
-        body.getStyleClass().setAll("picture-page");
-        body.getChildren().setAll(picture);
-    }
-
-    /** A class sees the picture, whichever page the teacher has left. */
-    private void present(boolean isPresenting) {
-        Parts.show(bar, !isPresenting);
-        place.hideTimeline(isPresenting);
-        if (isPresenting) {
-            showPicture();
-        } else {
-            tabs.setOnSelect(this::show);
+        if (!isLive()) {
+            tab().update();
+        }
+        if (!navigation.console().get() || navigation.pages(Place.DRAWER).isEmpty()) {
+            getChildren().remove(drawer);
+        } else if (!getChildren().contains(drawer)) {
+            drawer.update();
+            getChildren().add(drawer);
         }
     }
 
-    /** Labs are there to be broken, servers to be looked after. A user who compares two deployments stays on the page. */
-    private void welcome(Optional<Deployment> shown) {
-        tabs.offer(DeploymentPages.of(window.moment()));
-        if (List.of("state", "chaos").contains(tabs.selected())) {
-            tabs.select(shown.flatMap(Deployment::lab).isPresent() ? "chaos" : "state");
-        }
-    }
-
-    /** Puts the wizards about a host or node into its context menu. */
-    void offer(WizardDialogs wizards) {
-        picture.offer(wizards);
-    }
-
-    /** The strip about changes. */
+    /** The plan or operation. */
     Node strip() {
         return strip;
     }
 
-    /** Where to find what {@link #selectTab} has shown. */
-    Node part(String name) {
-        return body.getChildren().contains(picture) ? picture.part(name) : body;
+    /** Shows what {@link Navigation#show} names, takes away what covers it, and tells where it is. */
+    Node show(String name) {
+        navigation.show(name);
+        if (navigation.isShown(name)) {
+            column.reveal();
+            return column.page();
+        }
+        return switch (name) {
+            case "console" -> drawer;
+            case "slotmap", "slots", "keys", "bytes", "traffic" -> picture.slotCanvas();
+            default -> shown();
+        };
     }
 
-    TimelineViewModel timeline() {
-        return window.timeline();
+    /** The main part of the tab. */
+    Node shown() {
+        return isLive() ? picture.shown() : tab().body();
     }
 
     /** Whether it shows the present of real servers, without moving messages or slots. */
@@ -139,56 +193,42 @@ final class DeploymentView extends VBox {
                         .flatMap(Deployment::remote)
                         .isPresent()
                 && window.operations().running().shown().get().isEmpty()
-                && (!body.getChildren().contains(picture) || picture.isByShard());
+                && !(isLive() && picture.hasMovingMessages());
     }
 
     void draw() {
-        if (body.getChildren().contains(picture)) {
+        if (isLive()) {
             picture.draw();
+        }
+        if (headline.isVisible()) {
+            headline.refresh();
+            timeline.renderFrame();
         }
     }
 
     void pulse(long elapsedWallMicros) {
-        strip.pulse(elapsedWallMicros);
-        picture.pulse(elapsedWallMicros);
-        tabs.pulse(elapsedWallMicros);
-    }
-
-    void showSidePanel(boolean shown) {
-        picture.showSidePanel(shown);
-    }
-
-    /** What the picture shows, and the page. */
-    List<String> pages() {
-        return Stream.concat(picture.shown().stream(), Stream.of(tabs.selected()))
-                .toList();
-    }
-
-    /** Shows what another view has shown before. */
-    void open(List<String> pages) {
-        pages.stream().filter(page -> !picture.select(page)).forEach(tabs::select);
-        if (window.presenting().get()) {
-            showPicture();
+        column.pulse(elapsedWallMicros);
+        if (isLive()) {
+            picture.pulse(elapsedWallMicros);
+        } else {
+            tab().pulse(elapsedWallMicros);
         }
-    }
-
-    void selectTab(String name) {
-        if (!picture.select(name)) {
-            tabs.select(name);
-            window.sidePanelShown().set(true);
-        } else if (name.equals(picture.shown().getLast())) {
-            tabs.select("slotmap");
-        } else if (!body.getChildren().contains(picture)) {
-            tabs.select("state");
+        if (getChildren().contains(drawer)) {
+            drawer.pulse(elapsedWallMicros);
+        }
+        window.simulating().expectFork();
+        if (window.compared().get().isPresent()) {
+            context.futures().pulse(elapsedWallMicros);
         }
     }
 
     void dispose() {
-        subscriptions.unsubscribe();
-        place.dispose();
-        strip.dispose();
-        moment.dispose();
+        subscriptions.forEach(Subscription::unsubscribe);
+        tabs.values().forEach(SectionsView::dispose);
+        room.dispose();
+        headline.dispose();
         picture.dispose();
-        tabs.dispose();
+        column.dispose();
+        drawer.dispose();
     }
 }

@@ -18,7 +18,7 @@ record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements F
     public void open(FleetRow row, Incident incident) {
         open(row);
         window.history().showIncident(incident.startMicros());
-        window.showTab("history");
+        window.navigation().show("history");
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the focus where a keyboard user expects it: in what has just opened, inside a dialog, and after the dialog where it was before. */
 final class KeyboardFocus {
     /** Style classes of the regions that F6 leads to. */
-    private static final Set<String> REGIONS = Set.of("top-bar", "page-bar", "answer", "panel", "whole-page", "lesson");
+    private static final Set<String> REGIONS = Set.of("top-bar", "headline", "panel", "whole-page", "lesson");
     /** Set while the user works with keys; the style sheet draws focus rings then. */
     private static final PseudoClass KEYBOARD = PseudoClass.getPseudoClass("keyboard");
 

@@ -50,7 +50,7 @@ public final class LogReplay {
         Optional<Long> start = FailoverStory.latest(recording.timeline(), recording.nowMicros())
                 .map(FailoverStory::startMicros);
         window.watch(recording);
-        window.showTab("state");
+        window.navigation().show("state");
         start.ifPresent(micros -> {
             window.timeline().showAround(micros - LEAD_MICROS, LEAST_SHOWN_MICROS);
             window.moment().play(1);
@@ -109,7 +109,7 @@ public final class LogReplay {
     private void simulate(Deployment copied, long startMicros) {
         window.watch(copied);
         window.moment().seek(startMicros - 1);
-        window.showTab("whatif");
+        window.navigation().show("whatif");
         SimulatingViewModel.WhatIf whatIf =
                 window.simulating().whatIf(window.language().get());
         whatIf.losses().clear();

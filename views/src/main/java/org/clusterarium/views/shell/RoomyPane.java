@@ -10,14 +10,15 @@ final class RoomyPane extends StackPane {
     /** Of the window. */
     private static final double SMALL_BELOW_EM = 50;
     /** Of the page. */
-    private static final double HEIGHT_EM = 58;
+    private static final double HEIGHT_EM = 50;
 
-    private static final double WIDTH_EM = 62;
+    private static final double WIDTH_EM = 72;
 
     private final WindowViewModel window;
     private final Region page;
     private final ScrollPane scroll = new ScrollPane();
     private final Subscription updates;
+    private boolean isWanted;
 
     RoomyPane(WindowViewModel window, Region page) {
         this.window = window;
@@ -29,6 +30,12 @@ final class RoomyPane extends StackPane {
         updates = window.zoomPercent().subscribe(percent -> requestLayout());
     }
 
+    /** Tables fit themselves into any room, and a class cannot scroll. */
+    void setWanted(boolean wanted) {
+        isWanted = wanted;
+        requestLayout();
+    }
+
     void dispose() {
         updates.unsubscribe();
     }
@@ -37,8 +44,7 @@ final class RoomyPane extends StackPane {
     @Override
     protected void layoutChildren() {
         double em = window.em();
-        // a class cannot scroll
-        boolean isSmall = !window.presenting().get()
+        boolean isSmall = isWanted
                 && (getScene().getHeight() < SMALL_BELOW_EM * em || getScene().getWidth() < WIDTH_EM * em);
         page.setMinSize(isSmall ? WIDTH_EM * em : USE_COMPUTED_SIZE, isSmall ? HEIGHT_EM * em : USE_COMPUTED_SIZE);
         if (isSmall != (scroll.getContent() != null)) {

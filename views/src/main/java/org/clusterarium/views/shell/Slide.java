@@ -7,6 +7,7 @@ import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
@@ -33,7 +34,7 @@ public final class Slide {
         SelectionViewModel nothing = new SelectionViewModel();
         topology = new TopologyView(new TopologyViewModel(moment, nothing), language);
         topology.setPresented(true);
-        foot = new PresentationFoot(new TimelineViewModel(moment, nothing), () -> false, language);
+        foot = new PresentationFoot(new TimelineViewModel(moment, nothing), () -> false, new Region(), language);
         foot.hideControls();
         StackPane picture = new StackPane(topology);
         picture.getStyleClass().add("deployment");

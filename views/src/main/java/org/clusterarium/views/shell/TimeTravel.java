@@ -121,7 +121,7 @@ final class TimeTravel implements HistoryView.Ways {
                                 .map(TraceEvent::timeMicros)
                                 .orElse(micros),
                         SHOWN_MICROS);
-        window.showTab("state");
+        window.navigation().show("state");
     }
 
     private void read(Deployment present, Reading reading) {

@@ -17,8 +17,8 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
@@ -38,13 +38,15 @@ import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.migration.MigrationButton;
+import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The top bar: what is watched and how it is, what may be done with it, the search, and the settings of the window. */
+/** The top bar: what is watched and how it is, the tabs, what may be done with it, the search, and the settings of the window. */
 final class TopBarView extends HBox {
-    private static final double TERSE_BELOW_EM = 80;
+    private static final double TERSE_BELOW_EM = 96;
+    private static final double TERSE_TABS_BELOW_EM = 76;
     private static final PseudoClass SWITCH = PseudoClass.getPseudoClass("switch");
 
     private final WindowViewModel window;
@@ -57,6 +59,8 @@ final class TopBarView extends HBox {
     private final Button mode = new Button();
     private final Pill label = new Pill("", Tone.MUTED);
     private final ConnectionDialogs dialogs;
+    private final TabBar tabs;
+    private final ToggleButton console;
     private final Button palette = new Button();
     private final MenuButton operate = new MenuButton();
     private final MenuButton settings = new MenuButton("", new FontIcon("mdi2c-cog-outline"));
@@ -74,7 +78,7 @@ final class TopBarView extends HBox {
         getStyleClass().add("top-bar");
         fleet = new FleetButton(window, messages);
         picker.setId("deployment-picker");
-        picker.setMinWidth(USE_PREF_SIZE);
+
         picker.getStyleClass().add("deployment-picker");
         picker.setOnShowing(event -> updatePicker());
         Hint.explain(picker, messages.get("picker.help"));
@@ -83,20 +87,20 @@ final class TopBarView extends HBox {
         mode.setMinWidth(USE_PREF_SIZE);
         mode.setOnAction(event -> dialogs.toggleMode());
         label.setId("label-pill");
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
+        tabs = new TabBar(window.navigation(), messages);
+        console = console();
         MigrationButton migration =
                 new MigrationButton(window.fleet().migration(), () -> run.accept("migrate"), messages.locale());
         subscriptions.add(migration::dispose);
-        getChildren().addAll(fleet, picker, label, simulated, gap, migration, mode);
+        getChildren().addAll(fleet, picker, label, simulated, tabs, Parts.gap(), migration, mode);
         operate.setId("operate-menu");
         operate.getStyleClass().add("operate-menu");
         operate.setGraphic(new FontIcon("mdi2w-wrench-outline"));
         operate.setMinWidth(USE_PREF_SIZE);
         operate.setOnShowing(event -> updateWork());
         operateBox.setAlignment(Pos.CENTER);
-        getChildren().add(operateBox);
-        getChildren().addAll(search(() -> run.accept("palette")), settings(run));
+        getChildren().addAll(operateBox, console, search(() -> run.accept("palette")), settings(run));
+        subscriptions.add(window.navigation().follow(this::fit));
         subscriptions.add(widthProperty().subscribe(width -> fit()));
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
@@ -124,12 +128,17 @@ final class TopBarView extends HBox {
         fit();
     }
 
-    /** In a narrow or zoomed window the search and the menu of operations keep their icons only. */
+    /** In a narrow or zoomed window the buttons, and then the tabs, keep their icons only. */
     private void fit() {
         ContentDisplay parts =
                 getWidth() < TERSE_BELOW_EM * window.em() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT;
         operate.setContentDisplay(parts);
         palette.setContentDisplay(parts);
+        console.setContentDisplay(parts);
+        tabs.setTerse(getWidth() < TERSE_TABS_BELOW_EM * window.em());
+        boolean isWatching = window.page().get() instanceof Page.Watching;
+        appear(tabs, isWatching);
+        appear(console, isWatching && !window.navigation().pages(Place.DRAWER).isEmpty());
         appear(operateBox, wizards.isPresent());
     }
 
@@ -150,7 +159,16 @@ final class TopBarView extends HBox {
     void dispose() {
         subscriptions.forEach(Subscription::unsubscribe);
         fleet.dispose();
+        tabs.dispose();
         viewModel.dispose();
+    }
+
+    private ToggleButton console() {
+        ToggleButton button = Parts.toggle("console-toggle", messages.get("tab.console"));
+        button.setGraphic(new FontIcon("mdi2c-console-line"));
+        Hint.explain(button, messages.get("console.help"));
+        button.selectedProperty().bindBidirectional(window.navigation().console());
+        return button;
     }
 
     private Button search(Runnable open) {
@@ -178,7 +196,7 @@ final class TopBarView extends HBox {
         CheckMenuItem contrast = new CheckMenuItem(messages.get("contrast.name"));
         contrast.setOnAction(event -> run.accept("highContrast"));
         subscriptions.add(window.theme().subscribe(theme -> contrast.setSelected(theme.hasHighContrast())));
-        CheckMenuItem side = check("panel.name", window.sidePanelShown());
+        CheckMenuItem side = check("panel.name", window.navigation().column());
         settings.getItems()
                 .setAll(
                         item(messages.get("action.theme"), window::switchTheme),

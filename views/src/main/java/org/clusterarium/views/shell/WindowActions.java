@@ -17,6 +17,7 @@ import org.clusterarium.views.chaos.HostControl;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
@@ -26,8 +27,10 @@ import org.clusterarium.views.words.NodeNames;
 final class WindowActions {
     /** What actions reach beside the state of the window. */
     interface Reach {
-        /** Shows a tab by its name, e.g. {@code charts}, or colours the slot map, e.g. by {@code keys}. */
+        /** Shows a page by its name, e.g. {@code charts}, or colours the slot map, e.g. by {@code keys}. */
         void select(String name);
+
+        void select(Place tab);
 
         void openPalette();
 
@@ -48,9 +51,6 @@ final class WindowActions {
     private static final int MOST_LISTED = 10;
 
     private static final long MINUTE = 60_000_000;
-
-    /** Ctrl+1 … Ctrl+9. */
-    private static final int KEYS = 9;
 
     private final WindowViewModel window;
     private final LabControl lab;
@@ -235,25 +235,49 @@ final class WindowActions {
         registry.add(
                 "sidePanel",
                 "Shortcut+B",
-                () -> window.sidePanelShown().set(!window.sidePanelShown().get()));
-        Stream.of("topology", "beliefs", "slots", "keys", "bytes", "traffic")
+                () -> window.navigation()
+                        .column()
+                        .set(!window.navigation().column().get()));
+        registry.add(
+                "console",
+                "Shortcut+J",
+                this::needsServers,
+                () -> window.navigation()
+                        .console()
+                        .set(!window.navigation().console().get()));
+        Stream.of("topology", "slotmap", "slots", "keys", "bytes", "traffic")
                 .forEach(name -> registry.add("show." + name, "", this::needsDeployment, () -> reach.select(name)));
         registry.addAll(() -> pages(reach));
     }
 
-    /** The pages that have a tab now; the first nine have a key each. */
+    /** The tabs and pages that the deployment has now. A tab has the same key in every deployment. */
     private List<WindowAction> pages(Reach reach) {
         List<WindowAction> actions = new ArrayList<>();
+        for (Place tab : Place.TABS) {
+            if (!window.navigation().pages(tab).isEmpty()) {
+                actions.add(new WindowAction(
+                        "tab." + tab.id(),
+                        messages.get("action.tab", messages.get("place." + tab.id())),
+                        List.of(KeyCombination.valueOf("Shortcut+" + (Place.TABS.indexOf(tab) + 1))),
+                        needsDeployment(),
+                        () -> reach.select(tab)));
+            }
+        }
         for (DeploymentPage page : DeploymentPages.of(window.moment())) {
-            int number = actions.size() + 1;
             actions.add(new WindowAction(
                     "show." + page.id(),
                     messages.get("action.show." + page.id()),
-                    number <= KEYS ? List.of(KeyCombination.valueOf("Shortcut+" + number)) : List.of(),
+                    List.of(),
                     needsDeployment(),
                     () -> reach.select(page.id())));
         }
         return actions;
+    }
+
+    private Optional<String> needsServers() {
+        return window.navigation().pages(Place.DRAWER).isEmpty()
+                ? Optional.of(messages.get("obstacle.noServers"))
+                : Optional.empty();
     }
 
     /** Help is the list of all actions with their keys. */

@@ -7,7 +7,9 @@ import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -20,6 +22,7 @@ import org.clusterarium.views.migration.MigrationView;
 import org.clusterarium.views.operation.ConfirmView;
 import org.clusterarium.views.operation.DragGhost;
 import org.clusterarium.views.operation.OperationStrip;
+import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
@@ -46,6 +49,8 @@ final class WindowContent extends StackPane {
     private final BorderPane page = new BorderPane();
     private final KeyboardFocus focus = new KeyboardFocus(this, page, this::hasDialog);
     private final KeyboardAids aids = new KeyboardAids(this, focus::isKeyboardUsed);
+    private final VBox lessonColumn = Parts.column("lesson-column");
+    private final MomentButton presentedMoment;
     private Optional<LessonView> lesson = Optional.empty();
     private Optional<PresentationFoot> foot = Optional.empty();
     private Optional<FleetView> fleet = Optional.empty();
@@ -73,6 +78,7 @@ final class WindowContent extends StackPane {
         topBar.offer(wizards);
         dialogs.setOnCreate(wizards::createWhenConnected);
         notice = new NoticeView(window, messages);
+        presentedMoment = new MomentButton(window.moment(), messages);
 
         page.getStyleClass().add("window-page");
         emptyNodes = new EmptyNodesBar(window, messages, wizards::create);
@@ -89,15 +95,7 @@ final class WindowContent extends StackPane {
         subscriptions.add(window.page().subscribe(this::showPage));
         subscriptions.add(focus::dispose);
         subscriptions.add(aids::dispose);
-        subscriptions.add(window.presenting().subscribe(isPresenting -> {
-            Parts.show(topBar, !isPresenting);
-            foot = isPresenting ? Optional.of(PresentationFoot.of(window, language)) : Optional.empty();
-            page.setBottom(foot.orElse(null));
-            page.pseudoClassStateChanged(PRESENTED, isPresenting);
-            lesson.ifPresent(view -> view.setPresented(isPresenting));
-            // or it would go from the bar to the next control, with a frame around it
-            requestFocus();
-        }));
+        subscriptions.add(window.presenting().subscribe(this::present));
         subscriptions.add(window.lesson().isBeside().subscribe(isBeside -> showLesson(page, isBeside)));
         subscriptions.add(window.staged().staged().subscribe((before, after) -> {
             if (before.isPresent()
@@ -111,6 +109,19 @@ final class WindowContent extends StackPane {
         }));
         subscriptions.add(
                 window.operations().asking().subscribe(asked -> asked.ifPresent(any -> confirm(operationTexts))));
+    }
+
+    private void present(boolean isPresenting) {
+        Parts.show(topBar, !isPresenting);
+        foot = isPresenting
+                ? Optional.of(new PresentationFoot(
+                        window.timeline(), window.lesson()::isAsking, presentedMoment, messages.locale()))
+                : Optional.empty();
+        page.setBottom(foot.orElse(null));
+        page.pseudoClassStateChanged(PRESENTED, isPresenting);
+        lesson.ifPresent(view -> view.setPresented(isPresenting));
+        // or it would go from the bar to the next control, with a frame around it
+        requestFocus();
     }
 
     private VBox top() {
@@ -146,18 +157,10 @@ final class WindowContent extends StackPane {
     final DeploymentView deployment() {
         DeploymentView known = deployment;
         if (known == null) {
-            known = new DeploymentView(window, lab, messages.locale(), dialogs::toggleMode);
-            known.offer(wizards);
-            window.setOnShowTab(known::selectTab);
-            subscriptions.add(window.sidePanelShown().subscribe(known::showSidePanel));
+            known = new DeploymentView(window, lab, wizards, dialogs::toggleMode, lessonColumn);
             deployment = known;
         }
         return known;
-    }
-
-    /** What is shown of the deployment; empty if nothing has been. */
-    List<String> pages() {
-        return deployment == null ? List.of() : deployment.pages();
     }
 
     private void run(String action) {
@@ -185,7 +188,7 @@ final class WindowContent extends StackPane {
     /** Any text that the user types can be the name of a key. */
     private Optional<WindowAction> showKey(String name) {
         Runnable show = () -> {
-            deployment().selectTab("keysearch");
+            window.navigation().show("keysearch");
             window.keys().chosen().open(name, 0);
         };
         return window.keys().chosen().isAvailable()
@@ -235,6 +238,7 @@ final class WindowContent extends StackPane {
     void dispose() {
         subscriptions.forEach(Subscription::unsubscribe);
         topBar.dispose();
+        presentedMoment.dispose();
         emptyNodes.dispose();
         notice.dispose();
         dialogs.dispose();
@@ -281,8 +285,11 @@ final class WindowContent extends StackPane {
             lesson = Optional.of(
                     new LessonView(window.lesson(), Messages.of(LessonView.class, "Lesson", messages.locale())));
             lesson.get().setPresented(window.presenting().get());
+            lesson.get().setPrefHeight(0);
+            VBox.setVgrow(lesson.get(), Priority.ALWAYS);
+            lessonColumn.getChildren().addFirst(lesson.get());
         }
-        page.setRight(isBeside ? lesson.orElse(null) : null);
+        page.setRight(isBeside ? lessonColumn : null);
         lesson.filter(any -> isBeside && !window.presenting().get()).ifPresent(view -> focus.follow(() -> view));
     }
 
@@ -294,11 +301,22 @@ final class WindowContent extends StackPane {
     private final class Reach implements WindowActions.Reach {
         @Override
         public void select(String name) {
+            leaveFleet();
+            Node part = deployment().show(name);
+            focus.follow(() -> part);
+        }
+
+        @Override
+        public void select(Place tab) {
+            leaveFleet();
+            window.navigation().tab().set(tab);
+            focus.follow(() -> deployment().shown());
+        }
+
+        private void leaveFleet() {
             if (window.page().get().isAboutSeveral()) {
                 window.show(new Page.Watching());
             }
-            deployment().selectTab(name);
-            focus.follow(() -> deployment().part(name));
         }
 
         @Override
@@ -323,12 +341,12 @@ final class WindowContent extends StackPane {
 
         @Override
         public void toPreviousEvent() {
-            deployment().timeline().toPreviousEvent();
+            window.timeline().toPreviousEvent();
         }
 
         @Override
         public void toNextEvent() {
-            deployment().timeline().toNextEvent();
+            window.timeline().toNextEvent();
         }
     }
 }

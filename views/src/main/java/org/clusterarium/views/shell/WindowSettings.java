@@ -1,9 +1,6 @@
 package org.clusterarium.views.shell;
 
-import java.util.Collections;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import org.clusterarium.views.theme.Theme;
 
 /**
@@ -15,7 +12,6 @@ import org.clusterarium.views.theme.Theme;
  * @param zoomPercent 100 … 200
  * @param width of the scene, in pixels
  * @param height of the scene, in pixels
- * @param splits position of each divider by its name, 0 … 1
  * @param isMaximized whether it fills the screen; width and height are then those that it has otherwise
  */
 public record WindowSettings(
@@ -25,10 +21,8 @@ public record WindowSettings(
         int zoomPercent,
         double width,
         double height,
-        Map<String, Double> splits,
         boolean isMaximized) {
-    public static final WindowSettings DEFAULT =
-            new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 100, 1440, 900, Map.of());
+    public static final WindowSettings DEFAULT = new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 100, 1440, 900);
 
     /** More than any window manager draws around a window. */
     private static final int FRAME_WIDTH = 20;
@@ -40,14 +34,8 @@ public record WindowSettings(
 
     /** Of a window that does not fill the screen. */
     public WindowSettings(
-            Theme theme,
-            Locale language,
-            boolean reduceMotion,
-            int zoomPercent,
-            double width,
-            double height,
-            Map<String, Double> splits) {
-        this(theme, language, reduceMotion, zoomPercent, width, height, splits, false);
+            Theme theme, Locale language, boolean reduceMotion, int zoomPercent, double width, double height) {
+        this(theme, language, reduceMotion, zoomPercent, width, height, false);
     }
 
     /**
@@ -64,13 +52,12 @@ public record WindowSettings(
                 zoomPercent,
                 Math.min(width, screenWidth - FRAME_WIDTH),
                 Math.min(height, screenHeight - FRAME_HEIGHT),
-                splits,
                 isMaximized);
     }
 
     /** The same with another theme, and with or without reduced motion. */
     public WindowSettings withLooks(Theme other, boolean withoutMotion) {
-        return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, splits, isMaximized);
+        return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, isMaximized);
     }
 
     /** Values out of range, as an edited settings file may have them, are moved to the nearest possible one. */
@@ -79,8 +66,5 @@ public record WindowSettings(
         zoomPercent = Math.clamp(zoomPercent, MIN_ZOOM_PERCENT, MAX_ZOOM_PERCENT);
         width = Math.clamp(width, 800, 16_384);
         height = Math.clamp(height, 500, 16_384);
-        Map<String, Double> positions = new TreeMap<>();
-        splits.forEach((name, position) -> positions.put(name, Math.clamp(position, 0.0, 1.0)));
-        splits = Collections.unmodifiableMap(positions);
     }
 }

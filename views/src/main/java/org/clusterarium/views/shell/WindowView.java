@@ -110,14 +110,12 @@ public final class WindowView extends StackPane {
     }
 
     private void rebuild() {
-        List<String> pages = content == null ? List.of() : content.pages();
+
         if (content != null) {
             content.dispose();
         }
         content = new WindowContent(window);
-        if (!pages.isEmpty()) {
-            content.deployment().open(pages);
-        }
+
         getChildren().setAll(content);
         content.requestFocus();
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
@@ -31,7 +30,6 @@ import org.clusterarium.views.console.ConsoleViewModel;
 import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.fleet.FleetViewModel;
 import org.clusterarium.views.history.HistoryViewModel;
-import org.clusterarium.views.hosts.HostsTreeViewModel;
 import org.clusterarium.views.investigate.InvestigationView;
 import org.clusterarium.views.key.KeySearchViewModel;
 import org.clusterarium.views.keyspace.KeySpaceViewModel;
@@ -61,7 +59,7 @@ public final class WindowViewModel {
     private final SelectionViewModel selection = new SelectionViewModel();
     private final TimelineViewModel timeline = new TimelineViewModel(moment, selection);
     private final AnswerTimes answers = new AnswerTimes(moment);
-    private final HostsTreeViewModel hosts = new HostsTreeViewModel(moment, answers);
+    private final Navigation navigation = new Navigation(moment);
     private final ObservableList<Deployment> deployments = FXCollections.observableArrayList();
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(new Page.Empty());
     private final ReadOnlyObjectWrapper<Optional<Notice>> notice = new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -69,7 +67,7 @@ public final class WindowViewModel {
     private final ObjectProperty<Locale> language = new SimpleObjectProperty<>();
     private final BooleanProperty reduceMotion = new SimpleBooleanProperty();
     private final IntegerProperty zoomPercent = new SimpleIntegerProperty();
-    private final BooleanProperty sidePanelShown = new SimpleBooleanProperty(true);
+
     private final ObjectProperty<Runnable> remember = new SimpleObjectProperty<>(() -> {});
     private final ObjectProperty<Runnable> refresh = new SimpleObjectProperty<>(() -> {});
     private final ObjectProperty<Optional<Labs>> labs = new SimpleObjectProperty<>(Optional.empty());
@@ -97,8 +95,7 @@ public final class WindowViewModel {
     private final KeySpaceViewModel keySpace;
     private final HistoryViewModel history;
     private final TimeTravel travel = new TimeTravel(this);
-    private Consumer<String> tabs = id -> {};
-    private final Map<String, Double> splits;
+
     private final Executor windowThread;
     private final WindowSize size;
 
@@ -122,7 +119,8 @@ public final class WindowViewModel {
         zoomPercent.set(settings.zoomPercent());
         maximized.set(settings.isMaximized());
         size = new WindowSize(settings);
-        splits = new TreeMap<>(settings.splits());
+        // a lesson takes the place of the column
+        lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
         List.of(theme, language, reduceMotion, zoomPercent, maximized)
                 .forEach(choice ->
                         choice.subscribe((before, after) -> remember.get().run()));
@@ -145,8 +143,8 @@ public final class WindowViewModel {
         return answers;
     }
 
-    HostsTreeViewModel hosts() {
-        return hosts;
+    Navigation navigation() {
+        return navigation;
     }
 
     /** How the deployment is: the one answer in the window. */
@@ -181,15 +179,6 @@ public final class WindowViewModel {
 
     TimeTravel travel() {
         return travel;
-    }
-
-    /** Selects a page of the deployment that is shown, by the id of its tab. */
-    void showTab(String id) {
-        tabs.accept(id);
-    }
-
-    void setOnShowTab(Consumer<String> action) {
-        tabs = action;
     }
 
     /** Everything about changing the deployment. */
@@ -334,11 +323,6 @@ public final class WindowViewModel {
         zoomPercent.set(Math.clamp(percent, 100, 200));
     }
 
-    /** Whether the panel at the right (chaos, inspector) is shown. */
-    public BooleanProperty sidePanelShown() {
-        return sidePanelShown;
-    }
-
     /** What F5 does; set by the application (poll now). Must not block. */
     public ObjectProperty<Runnable> refresh() {
         return refresh;
@@ -443,16 +427,6 @@ public final class WindowViewModel {
         return connections;
     }
 
-    /** The position of a divider, 0 … 1. */
-    public double split(String name, double otherwise) {
-        return splits.getOrDefault(name, otherwise);
-    }
-
-    void rememberSplit(String name, double position) {
-        splits.put(name, position);
-        remember.get().run();
-    }
-
     void rememberSize(double newWidth, double newHeight) {
         size.set(newWidth, newHeight, maximized.get());
         remember.get().run();
@@ -477,7 +451,6 @@ public final class WindowViewModel {
                 presenting.get() ? usualZoomPercent : zoomPercent.get(),
                 size.width(),
                 size.height(),
-                splits,
                 maximized.get());
     }
 

@@ -16,7 +16,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.views.hosts.TreeRow;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
@@ -125,16 +124,13 @@ final class WizardDialogs extends StackPane {
                 .filter(gate::fits);
     }
 
-    /** Those about a host or node, for its context menu. */
-    List<MenuItem> about(TreeRow row) {
-        return switch (row) {
-            case TreeRow.HostRow host ->
-                List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host.name())));
-            case TreeRow.NodeRow node -> aboutNode(node.id());
-        };
+    /** Those about a host, for its context menu. */
+    List<MenuItem> aboutHost(String host) {
+        return List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host)));
     }
 
-    private List<MenuItem> aboutNode(NodeId id) {
+    /** Those about a node, for its context menu. */
+    List<MenuItem> aboutNode(NodeId id) {
         ClusterTopology topology = window.moment().snapshot().get().topology();
         Optional<ClusterNode> node = topology.node(id);
         List<WizardKind> kinds = new ArrayList<>();
@@ -170,7 +166,7 @@ final class WizardDialogs extends StackPane {
         return offered().map(this::action).toList();
     }
 
-    private WindowAction action(WizardKind kind) {
+    WindowAction action(WizardKind kind) {
         boolean deletes = kind == WizardKind.REMOVE_NODE && selectedNode().isPresent();
         return new WindowAction(
                 "wizard." + kind.id(),

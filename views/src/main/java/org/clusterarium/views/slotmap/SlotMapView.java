@@ -1,6 +1,5 @@
 package org.clusterarium.views.slotmap;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;
+import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
@@ -47,10 +47,10 @@ import org.clusterarium.views.words.Quantities;
 
 /** The map of all 16384 slots by owner or by what they hold; typing a key finds its slot and its node. */
 public final class SlotMapView extends StackPane implements FrameView {
-    /** Below this width the pill gives way to the key field; the top bar says the same. */
+    /** Below this width the pill gives way; the headline says the same. */
     private static final double COVERAGE_FROM = 330;
 
-    /** Below this height the map needs the room; tree and topology remain to drop on. */
+    /** Below this height the map needs the room; the picture remains to drop on. */
     private static final double LEGEND_FROM = 104;
 
     private final SlotMapViewModel viewModel;
@@ -87,7 +87,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         keyField.setPromptText(messages.get("key.prompt"));
         keyField.setTooltip(new Tooltip(messages.get("key.tooltip")));
         Spoken.name(keyField, messages.get("key.tooltip"));
-        keyField.setPrefColumnCount(14);
+        keyField.setPrefColumnCount(12);
         legend = new OwnerLegend(viewModel, messages);
         heatBar = new HeatBar(viewModel.heat(), messages);
         heatWords = new HeatWords(messages);
@@ -99,7 +99,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         VBox.setVgrow(canvas, Priority.ALWAYS);
         Panel panel = new Panel(messages.get("title"), content);
         panel.addAfterTitle(coverage);
-        panel.addAtEnd(readout, keyField);
+        panel.addAtEnd(readout);
         getChildren().add(panel);
         Parts.style(this, SlotMapView.class, "SlotMap.css");
         setMinSize(200, 90);
@@ -128,18 +128,9 @@ public final class SlotMapView extends StackPane implements FrameView {
         skew.setOnRebalance(action, obstacle);
     }
 
-    /** Colours the map by {@code slots} (their owners), {@code keys}, {@code bytes} or {@code traffic}; tells whether there is such a colour. */
-    public boolean colourBy(String name) {
-        Optional<Measure> measure = Arrays.stream(Measure.values())
-                .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(name))
-                .findFirst();
-        measure.ifPresent(viewModel.heat().measure()::set);
-        return measure.isPresent();
-    }
-
-    /** What {@link #colourBy} was told last. */
-    public String colour() {
-        return viewModel.heat().measure().get().name().toLowerCase(Locale.ROOT);
+    /** The field that finds the slot of a key. It is not part of this view, because it also works while the map is hidden. */
+    public Node keyField() {
+        return keyField;
     }
 
     /** Where a slot is drawn now, on the screen, to point at it. */

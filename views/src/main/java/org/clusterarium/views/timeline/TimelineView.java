@@ -2,25 +2,31 @@ package org.clusterarium.views.timeline;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
+import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
+import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The timeline: a lane per node with its role and state, events, and a scrubber that moves the window's moment. */
+/** The timeline: its bar, and on request a lane per node with its role and state, events, and a scrubber that moves the window's moment. */
 public final class TimelineView extends VBox implements FrameView {
     private static final double WHEEL_ZOOM = 1.0015;
+    private static final double ZOOM_STEP = 1.6;
     private static final double PAN_STEP = 0.15;
 
     private final TimelineViewModel viewModel;
@@ -28,37 +34,69 @@ public final class TimelineView extends VBox implements FrameView {
     private final FrameTimer frameTimer = new FrameTimer();
     private final CanvasStack canvas = new CanvasStack(1);
     private final TimelineCanvas painter;
-    private final TransportBar transport;
+    private final TimelineBar bar;
+    private final HBox tools;
+    private final VBox lanes;
+    private final Button export;
+    private final ContextMenu exports = new ContextMenu();
     private final Tooltip tooltip = new Tooltip();
     private boolean panning;
     private double pannedFrom;
 
-    public TimelineView(TimelineViewModel viewModel, Locale locale) {
+    /** @param clock tells which moment is shown */
+    public TimelineView(TimelineViewModel viewModel, Node clock, Locale locale) {
         this.viewModel = viewModel;
         messages = Messages.of(TimelineView.class, "Timeline", locale);
         painter = new TimelineCanvas(canvas, messages);
-        transport = new TransportBar(viewModel, messages);
+        bar = new TimelineBar(viewModel, clock, locale);
+        export = TimelineBar.button(messages, "export", new FontIcon("mdi2e-export-variant"), this::showExports);
+        Parts.show(export, false);
+        tools = Parts.row(
+                "timeline-bar",
+                zoomButton("zoomOut", "mdi2m-magnify-minus-outline", ZOOM_STEP),
+                zoomButton("zoomIn", "mdi2m-magnify-plus-outline", 1 / ZOOM_STEP));
+        lanes = Parts.column("timeline-lanes", tools, canvas);
+        Parts.show(lanes, false);
+        bar.getChildren()
+                .addAll(
+                        TimelineBar.button(
+                                messages,
+                                "lanes",
+                                new FontIcon("mdi2v-view-sequential-outline"),
+                                () -> Parts.show(lanes, !lanes.isVisible())),
+                        export);
         getStyleClass().add("timeline-view");
-        String styles = Objects.requireNonNull(TimelineView.class.getResource("Timeline.css"))
-                .toExternalForm();
-        transport.getStylesheets().add(styles);
+        Parts.style(this, TimelineView.class, "Timeline.css");
         canvas.setId("timeline-canvas");
         canvas.setAccessibleText(messages.get("accessible"));
         VBox.setVgrow(canvas, Priority.ALWAYS);
-        getChildren().addAll(transport, canvas);
-        getStylesheets().add(styles);
+        getChildren().addAll(bar, lanes);
+        setMinHeight(USE_PREF_SIZE);
         setMinWidth(200);
         listen();
     }
 
     /** Adds a control to the row above the lanes. */
     public void addTool(Node tool) {
-        transport.add(tool);
+        tools.getChildren().add(tool);
     }
 
     /** What can be exported; without anything the button is not shown. */
     public void setExports(List<MenuItem> offered) {
-        transport.setExports(offered);
+        exports.getItems().setAll(offered);
+        Parts.show(export, !offered.isEmpty());
+    }
+
+    private void showExports() {
+        exports.show(export, Side.TOP, 0, 0);
+    }
+
+    private Button zoomButton(String key, String icon, double factor) {
+        return TimelineBar.button(
+                messages,
+                key,
+                new FontIcon(icon),
+                () -> viewModel.zoom(factor, viewModel.moment().timeMicros().get()));
     }
 
     @Override
@@ -69,8 +107,10 @@ public final class TimelineView extends VBox implements FrameView {
     @Override
     public void renderFrame() {
         long start = System.nanoTime();
-        painter.draw(viewModel);
-        transport.refresh();
+        bar.renderFrame();
+        if (lanes.isVisible()) {
+            painter.draw(viewModel);
+        }
         frameTimer.record(System.nanoTime() - start);
     }
 

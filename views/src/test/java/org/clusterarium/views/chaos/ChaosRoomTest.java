@@ -9,13 +9,11 @@ import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.views.FxStage;
-import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
@@ -26,36 +24,14 @@ class ChaosRoomTest {
     private final Messages texts = Messages.of(ChaosView.class, "Chaos", Locale.SIMPLIFIED_CHINESE);
 
     @Test
-    void allButTheStoryAskForTheirWholeHeight() {
-        ChaosView chaos = FxStage.onFx(() -> {
-            MomentViewModel moment = new MomentViewModel();
-            moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL + 3_000_000)));
-            return new ChaosView(
-                    new ChaosViewModel(
-                            moment, new LabControl(moment, Runnable::run, (fault, reason) -> {}), texts.locale()),
-                    texts);
-        });
-        FxStage.show(new StackPane(chaos), Theme.DARK, 250, 300);
-        FxStage.onFx(() -> {
-            List<Region> parts = chaos.getChildren().stream()
-                    .filter(Node::isManaged)
-                    .map(Region.class::cast)
-                    .toList();
-            assertThat(parts).hasSizeGreaterThan(3).last().isInstanceOf(ReportView.class);
-            assertThat(parts.subList(0, parts.size() - 1))
-                    .allMatch(part -> part.minHeight(250) == part.prefHeight(250));
-        });
-    }
-
-    @Test
     void theNewestLineOfALongStoryIsSeen() {
-        ReportView report = FxStage.onFx(() -> new ReportView(texts));
+        ReportView report = FxStage.onFx(() -> new ReportView(new MomentViewModel(), texts, ""));
         Stage stage = FxStage.show(report, Theme.DARK, 250, 300);
         for (int lines = 30; lines < 33; lines++) {
             List<StorySentence> story = IntStream.range(0, lines)
                     .mapToObj(i -> new StorySentence(i, i + " s", "line " + i, StorySentence.Mood.GOOD))
                     .toList();
-            FxStage.onFx(() -> report.show(new ChaosReport(story, List.of(), Optional.empty(), "")));
+            FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), List.of(), Optional.empty(), "")));
             FxStage.settle(stage, () -> {});
             Node newest = FxStage.onFx(() -> {
                 List<Node> shown = ((Parent) report.lookup("#story")).getChildrenUnmodifiable();
@@ -65,32 +41,6 @@ class ChaosRoomTest {
             assertThat(place.getMaxY()).as(lines + " lines").isLessThanOrEqualTo(301);
         }
         FxStage.onFx(stage::close);
-    }
-
-    /** The panel of a window of 1440 by 900 pixels. */
-    @Test
-    void eightLinesOfTheStoryAreSeen() {
-        ChaosView chaos = FxStage.onFx(() -> {
-            MomentViewModel moment = new MomentViewModel();
-            moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.BOOT - 1)));
-            return new ChaosView(
-                    new ChaosViewModel(
-                            moment, new LabControl(moment, Runnable::run, (fault, reason) -> {}), Locale.ENGLISH),
-                    Messages.of(ChaosView.class, "Chaos", Locale.ENGLISH));
-        });
-        Stage stage = FxStage.show(new StackPane(chaos), Theme.DARK, 339, 532);
-        FxStage.settle(stage, () -> {});
-        FxStage.picture(stage, "chaos-story");
-        FxStage.onFx(() -> {
-            Bounds room = onScene(chaos.lookup(".story-scroll"));
-            assertThat(((Parent) chaos.lookup("#story")).getChildrenUnmodifiable())
-                    .filteredOn(line -> room.contains(onScene(line)))
-                    .hasSizeGreaterThanOrEqualTo(8);
-        });
-    }
-
-    private static Bounds onScene(Node node) {
-        return node.localToScene(node.getLayoutBounds());
     }
 
     @Test

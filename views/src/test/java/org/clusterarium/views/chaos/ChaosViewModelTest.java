@@ -118,7 +118,7 @@ class ChaosViewModelTest {
         assertThat(chaos.report().get().writes())
                 .map(ChaosReport.Writes::lost)
                 .contains("3 acknowledged writes were lost");
-        assertThat(chaos.report().get().isBad())
+        assertThat(chaos.report().get().writes().orElseThrow().areLost())
                 .as("though all is served again")
                 .isTrue();
     }

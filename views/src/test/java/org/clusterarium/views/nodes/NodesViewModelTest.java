@@ -3,15 +3,11 @@ package org.clusterarium.views.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
-import org.clusterarium.views.hosts.HostsTreeViewModel;
-import org.clusterarium.views.hosts.NodeBadge;
-import org.clusterarium.views.hosts.TreeRow;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.junit.jupiter.api.Test;
@@ -21,7 +17,6 @@ class NodesViewModelTest {
     private final MomentViewModel moment = new MomentViewModel();
     private final AnswerTimes answers = new AnswerTimes(moment);
     private final NodesViewModel nodes = new NodesViewModel(moment, answers);
-    private final HostsTreeViewModel tree = new HostsTreeViewModel(moment, answers);
 
     private NodeRow row(org.clusterarium.model.topology.NodeId id) {
         answers.pulse(1_000_000);
@@ -63,10 +58,6 @@ class NodesViewModelTest {
         assertThat(slow.answer()).as("what the slower answers take").hasValue(400_000);
         assertThat(slow.worstAnswer()).hasValue(400_000);
         assertThat(nodes.rows().get()).filteredOn(NodeRow::isSlow).containsExactly(slow);
-        assertThat(tree.node(slow.id()).orElseThrow())
-                .asInstanceOf(InstanceOfAssertFactories.type(TreeRow.NodeRow.class))
-                .extracting(TreeRow.NodeRow::badge)
-                .isEqualTo(NodeBadge.SLOW);
     }
 
     /** As right after the start, when this program is still slow itself. */

@@ -8,7 +8,6 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -260,8 +259,8 @@ class OperationPicturesTest {
             int zoom,
             Consumer<WindowViewModel> prepare,
             Consumer<WindowViewModel> watch) {
-        WindowViewModel window = new WindowViewModel(
-                new WindowSettings(theme, language, false, zoom, 1440, 900, Map.of()), Runnable::run);
+        WindowViewModel window =
+                new WindowViewModel(new WindowSettings(theme, language, false, zoom, 1440, 900), Runnable::run);
         window.savePlan().set(Optional.of(plan -> {}));
         Stage stage = FxStage.onFx(() -> {
             watch.accept(window);

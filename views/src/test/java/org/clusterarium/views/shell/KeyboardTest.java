@@ -36,6 +36,8 @@ import org.testfx.util.WaitForAsyncUtils;
 /** A user without a mouse. */
 @Tag("slow")
 class KeyboardTest {
+    private static final String PICTURE = ".pictures .canvas-view";
+
     private final SampleOperations operations = new SampleOperations();
     private final FxRobot robot = new FxRobot();
     private final WindowViewModel window = new WindowViewModel(WindowSettings.DEFAULT, Platform::runLater);
@@ -114,14 +116,14 @@ class KeyboardTest {
     @Test
     void aDialogGivesTheFocusBackAndAStagedPlanTakesIt() throws TimeoutException {
         FxStage.onFx(() -> window.selection().node().set(Optional.of(SampleDeployment.HOST02_6381)));
-        focus(".hosts-tree");
+        focus(PICTURE);
         robot.type(KeyCode.DELETE);
         awaitFocusIn(".wizard-form");
         Node wizard = FxStage.onFx(() -> view.lookup("#wizard"));
         assertThat(wizard.getAccessibleRole()).isEqualTo(AccessibleRole.DIALOG);
         assertThat(wizard.getAccessibleText()).isEqualTo("Remove a node");
         robot.type(KeyCode.ESCAPE);
-        awaitFocusIn(".hosts-tree");
+        awaitFocusIn(PICTURE);
 
         robot.type(KeyCode.DELETE);
         awaitFocusIn(".wizard-form");
@@ -131,7 +133,7 @@ class KeyboardTest {
         robot.type(KeyCode.ENTER);
         assertThat(operations.started()).as("a second Enter applies nothing").isEmpty();
 
-        focus(".hosts-tree");
+        focus(PICTURE);
         robot.push(KeyCode.SHORTCUT, KeyCode.ENTER);
         until(() -> !operations.started().isEmpty()
                 || window.operations().asking().get().isPresent());
@@ -161,7 +163,7 @@ class KeyboardTest {
         until(() -> isShowing(Tooltip.class));
 
         FxStage.onFx(() -> window.selection().node().set(Optional.of(SampleDeployment.HOST02_6381)));
-        focus(".hosts-tree");
+        focus(PICTURE);
         robot.push(KeyCode.SHIFT, KeyCode.F10);
         until(() -> isShowing(ContextMenu.class));
         robot.type(KeyCode.ESCAPE);

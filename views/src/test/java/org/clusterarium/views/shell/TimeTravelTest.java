@@ -86,7 +86,7 @@ class TimeTravelTest {
 
         assertThat(shown().timeMicros()).isBetween(SampleDeployment.KILL, SampleDeployment.FIRST_PFAIL);
         assertThat(shown().answers(SampleDeployment.HOST02_6381)).isFalse();
-        assertThat(FxStage.onFx(() -> ((WindowContent) view.content()).pages())).contains("state");
+        assertThat(FxStage.onFx(() -> window.navigation().tab().get())).isEqualTo(DeploymentPage.Place.LIVE);
         assertThat(window.moment().timeline().orElseThrow().events(0, Long.MAX_VALUE))
                 .hasAtLeastOneElementOfType(TraceEvent.Promoted.class);
         assertThat(window.deployments()).containsExactly(shop);

@@ -43,6 +43,7 @@ class WindowDragTest {
             made.setScene(new Scene(new WindowView(window), 1440, 900));
             made.show();
             made.requestFocus();
+            window.navigation().show("slotmap");
             return made;
         });
         settle();

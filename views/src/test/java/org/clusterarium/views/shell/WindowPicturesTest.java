@@ -1,7 +1,6 @@
 package org.clusterarium.views.shell;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.application.Platform;
@@ -176,6 +175,41 @@ class WindowPicturesTest {
                 window -> {});
     }
 
+    @Test
+    void projectorDark() {
+        picture(
+                new Size(1280, 720),
+                "window-projector-dark",
+                Theme.DARK,
+                Locale.ENGLISH,
+                SampleDeployment.END,
+                window -> {});
+    }
+
+    @Test
+    void presentedDark() {
+        picture(
+                new Size(1280, 720),
+                "window-presented-dark",
+                Theme.DARK,
+                Locale.ENGLISH,
+                SampleDeployment.COVERED + 150_000,
+                WindowViewModel::present);
+    }
+
+    @Test
+    void slotMapLight() {
+        picture(
+                new Size(1280, 720),
+                "window-slots-light",
+                Theme.LIGHT,
+                Locale.ENGLISH,
+                SampleDeployment.FAIL,
+                window -> {},
+                "show.slotmap",
+                "show.whatif");
+    }
+
     private record Size(double width, double height) {}
 
     private static void picture(
@@ -191,8 +225,7 @@ class WindowPicturesTest {
             long now,
             Consumer<WindowViewModel> prepare,
             String... shown) {
-        WindowSettings settings =
-                new WindowSettings(theme, language, false, 100, size.width(), size.height(), Map.of());
+        WindowSettings settings = new WindowSettings(theme, language, false, 100, size.width(), size.height());
         WindowViewModel window = new WindowViewModel(settings, Platform::runLater);
         Stage stage = FxStage.onFx(() -> {
             window.watch(new SampleDeployment(now));

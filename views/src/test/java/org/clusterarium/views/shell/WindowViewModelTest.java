@@ -3,7 +3,6 @@ package org.clusterarium.views.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleSimulation;
@@ -72,12 +71,10 @@ class WindowViewModelTest {
         window.switchLanguage();
         window.zoomIn();
         window.reduceMotion().set(true);
-        window.rememberSplit("left", 0.3);
         window.rememberSize(1000, 700);
 
         assertThat(window.settings())
-                .isEqualTo(new WindowSettings(
-                        Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 110, 1000, 700, Map.of("left", 0.3)));
+                .isEqualTo(new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 110, 1000, 700));
     }
 
     @Test
@@ -94,11 +91,8 @@ class WindowViewModelTest {
 
     @Test
     void settingsOutOfRangeAreMovedIntoIt() {
-        WindowSettings odd =
-                new WindowSettings(Theme.DARK, Locale.FRENCH, false, 900, 1, 1_000_000, Map.of("left", 7.0));
+        WindowSettings odd = new WindowSettings(Theme.DARK, Locale.FRENCH, false, 900, 1, 1_000_000);
 
-        assertThat(odd)
-                .isEqualTo(
-                        new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 200, 800, 16_384, Map.of("left", 1.0)));
+        assertThat(odd).isEqualTo(new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 200, 800, 16_384));
     }
 }

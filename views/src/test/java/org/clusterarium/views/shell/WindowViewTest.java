@@ -8,20 +8,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
@@ -41,7 +42,7 @@ import org.testfx.util.WaitForAsyncUtils;
 @Tag("slow")
 class WindowViewTest {
     /** Can be asked for labs, and starts none. */
-    private static final Labs NO_LABS = new Labs() {
+    static final Labs NO_LABS = new Labs() {
         @Override
         public void start(NewLab wanted) {}
 
@@ -189,20 +190,17 @@ class WindowViewTest {
     void theLanguageSwitchTurnsEveryTextAndKeepsTheState() {
         FxStage.onFx(() -> {
             window.selection().node().set(Optional.of(SampleDeployment.HOST01_6382));
-            ((WindowView) stage.getScene().getRoot()).run("show.state", "show.state", "show.beliefs", "show.keys");
+            ((WindowView) stage.getScene().getRoot()).run("show.state", "show.keys", "show.beliefs");
         });
-        List<String> pages = pages();
+
         FxStage.onFx(window::switchLanguage);
 
         assertThat(FxStage.onFx(() -> window.language().get())).isEqualTo(Locale.SIMPLIFIED_CHINESE);
         assertThat(text("#moment-pill")).startsWith("实时");
-        assertThat(pages()).isEqualTo(pages).containsExactly("beliefs", "keys", "slotmap");
+        assertThat(Stream.of("#section-beliefs", "#section-state", "#slot-map-toggle"))
+                .allMatch(id -> ((ToggleButton) find(id)).isSelected());
+        assertThat(window.navigation().slotColour().get()).isEqualTo(Measure.KEYS);
         assertThat(FxStage.onFx(() -> window.selection().node().get())).contains(SampleDeployment.HOST01_6382);
-    }
-
-    private List<String> pages() {
-        return FxStage.onFx(
-                () -> ((WindowContent) ((WindowView) stage.getScene().getRoot()).content()).pages());
     }
 
     @Test
@@ -224,19 +222,18 @@ class WindowViewTest {
     @Test
     void aKeyHidesAndShowsTheColumnAtTheRight() {
         robot.push(KeyCode.SHORTCUT, KeyCode.B);
-        assertThat(FxStage.onFx(() -> stage.getScene().getRoot().lookup("#side-column")))
-                .isNull();
+        assertThat(find("#side-column").isVisible()).isFalse();
 
         robot.push(KeyCode.SHORTCUT, KeyCode.B);
-        assertThat(find("#side-column")).isNotNull();
+        assertThat(find("#side-column").isVisible()).isTrue();
     }
 
     @Test
     void everyPartHasItsRoomAgainAfterAPresentationAndAfterALookAtSentinels() {
-        List<Double> before = dividers();
+        List<Bounds> before = places();
         robot.type(KeyCode.F11);
         WaitForAsyncUtils.waitForFxEvents();
-        FxStage.onFx(() -> find("#split-centre").lookup(".canvas-view").requestFocus());
+        FxStage.onFx(() -> find(".pictures").lookup(".canvas-view").requestFocus());
         robot.type(KeyCode.ESCAPE);
         assertThat(window.presenting().get()).as("some remotes send Escape").isTrue();
         robot.type(KeyCode.ESCAPE);
@@ -266,25 +263,15 @@ class WindowViewTest {
         });
     }
 
-    /** Dividers take their places with the next pulses. */
-    private void assertSameRoom(List<Double> before) {
-        List<Double> after = dividers();
-        for (int tries = 0; tries < 50 && !isSame(before, after); tries++) {
-            WaitForAsyncUtils.waitForFxEvents();
-            after = dividers();
-        }
-        assertThat(isSame(before, after))
-                .as("dividers were at %s and are at %s", before, after)
-                .isTrue();
+    private void assertSameRoom(List<Bounds> before) {
+        assertThat(places()).isEqualTo(before);
     }
 
-    private static boolean isSame(List<Double> before, List<Double> after) {
-        return IntStream.range(0, before.size()).allMatch(i -> Math.abs(before.get(i) - after.get(i)) < 0.02);
-    }
-
-    private List<Double> dividers() {
-        return FxStage.onFx(() -> Stream.of("left", "right", "upper", "centre")
-                .map(name -> ((SplitPane) find("#split-" + name)).getDividerPositions()[0])
+    private List<Bounds> places() {
+        FxStage.settle(stage, () -> ((WindowView) stage.getScene().getRoot()).renderFrame(0));
+        return FxStage.onFx(() -> Stream.of(".headline", "#side-column", ".timeline-view")
+                .map(this::find)
+                .map(part -> part.localToScene(part.getLayoutBounds()))
                 .toList());
     }
 

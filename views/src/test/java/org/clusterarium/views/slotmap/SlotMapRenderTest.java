@@ -107,7 +107,7 @@ class SlotMapRenderTest {
         SlotMapView view = FxStage.onFx(() -> new SlotMapView(map, locale));
         Stage stage = FxStage.show(view, theme, width, 236);
         FxStage.onFx(() -> {
-            assertThat(view.colourBy(measure.name().toLowerCase(Locale.ROOT))).isTrue();
+            map.heat().measure().set(measure);
             map.selection().slot().set(2_000);
         });
         FxStage.settle(stage, view::renderFrame);

@@ -3,6 +3,8 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
 import org.clusterarium.views.FxStage;
@@ -33,10 +35,11 @@ class TimelineRenderTest {
             moment.seek(at);
         }
         TimelineViewModel timeline = new TimelineViewModel(moment, new SelectionViewModel());
-        TimelineView view = FxStage.onFx(() -> new TimelineView(timeline, locale));
-        Stage stage = FxStage.show(view, theme, 1190, 190);
+        TimelineView view = FxStage.onFx(() -> new TimelineView(timeline, new Label(), locale));
+        Stage stage = FxStage.show(view, theme, 1190, 230);
         FxStage.onFx(() -> {
             view.setExports(List.of(new MenuItem("Save")));
+            ((Button) view.lookup("#timeline-lanes")).fire();
             timeline.window();
             timeline.zoom(zoom, at);
         });

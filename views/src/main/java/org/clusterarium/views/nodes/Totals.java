@@ -1,4 +1,4 @@
-package org.clusterarium.views.hosts;
+package org.clusterarium.views.nodes;
 
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -25,7 +25,6 @@ public record Totals(
         long dataBytes,
         long memoryBytes,
         double opsPerSecond) {
-    static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0, 0);
 
     static Totals of(DeploymentSnapshot snapshot) {
         int answering = 0;

@@ -6,20 +6,27 @@ import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.util.Subscription;
 import org.clusterarium.model.investigate.HotKeys.Way;
 import org.clusterarium.model.investigate.Table;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.investigate.Report;
+import org.clusterarium.views.investigate.Row;
+import org.clusterarium.views.page.PageView;
+import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.words.HotKeyWords;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.InvestigationWords.Summary;
 import org.clusterarium.views.words.Messages;
 
-/** The part of the page about hot keys: the user reads what the search costs before it begins. */
-final class HotKeysPane {
+/** The page about hot keys: the user reads what the search costs before it begins. */
+public final class HotKeysView extends StackPane {
     private final HotKeysViewModel viewModel;
     private final Messages texts;
     private final HotKeyWords words;
@@ -28,33 +35,62 @@ final class HotKeysPane {
     private final Button start;
     private final Button stop;
     private final HBox starting;
-    private final HBox tools;
+    private final ResultTable table;
+    private final StackPane body = new StackPane();
+    private final PageView page;
+    private final Subscription updates;
     private boolean isPermitted;
 
-    /** @param changed the user has chosen another way */
-    HotKeysPane(HotKeysViewModel viewModel, Locale language, Messages texts, Runnable changed) {
+    /** @param details of a row */
+    public HotKeysView(HotKeysViewModel viewModel, Locale language, RowDetails details) {
         this.viewModel = viewModel;
-        this.texts = texts;
+        texts = Messages.of(HotKeysView.class, "Keyspace", language);
         words = new HotKeyWords(language);
         missing = new InvestigationWords(language);
         clients = new CheckBox(texts.get("clients"));
         clients.setId("hotkeys-clients");
         Hint.explain(clients, texts.get("clients.help"));
-        clients.selectedProperty().subscribe((before, now) -> changed.run());
+        clients.selectedProperty().subscribe((before, now) -> show());
         start = Parts.shrinkingButton(
                 "hotkeys-search", texts.get("search"), () -> way().ifPresent(viewModel::search), "accent");
         stop = Parts.shrinkingButton("hotkeys-stop", texts.get("stop"), viewModel::stop);
         starting = new HBox(start);
-        tools = Parts.row("page-tools-group", clients, starting, stop);
-    }
-
-    /** They are of use only while this part is shown. */
-    HBox tools() {
-        return tools;
-    }
-
-    void prepare() {
+        table = new ResultTable(missing);
+        table.setPlaceholder(new Label(texts.get("none")));
+        page = new PageView(body, language);
+        page.setOnClose(() -> table.getSelectionModel().clearSelection());
+        page.tools(starting, stop, clients);
+        table.setOnChoose(cells -> {
+            Row row = new Row(table.shown(), cells);
+            page.showDetails(texts.get("details.HOT", row.cells().getFirst()), details.of(row, List.of(), false));
+        });
+        getChildren().setAll(page);
+        Parts.style(this, HotKeysView.class, "Keyspace.css");
         viewModel.prepare();
+        updates = Changes.follow(this::show, viewModel.state())
+                .and(details::dispose)
+                .and(viewModel::dispose);
+    }
+
+    public void dispose() {
+        updates.unsubscribe();
+    }
+
+    private void show() {
+        page.note(notes());
+        Summary summary = summary();
+        page.say(summary.answer(), summary.detail());
+        fitting()
+                .map(HotKeysView::table)
+                .ifPresentOrElse(
+                        rows -> {
+                            table.put(rows);
+                            body.getChildren().setAll(table);
+                        },
+                        () -> {
+                            body.getChildren().clear();
+                            page.closeDetails();
+                        });
     }
 
     private Optional<Way> way() {
@@ -62,7 +98,7 @@ final class HotKeysPane {
     }
 
     /** Called once per frame while the page is shown: the user can switch to operate mode meanwhile. */
-    void pulse() {
+    public void pulse() {
         if (viewModel.isPermitted() != isPermitted) {
             permit();
         }
@@ -74,7 +110,7 @@ final class HotKeysPane {
         Reasons.explain(starting, start, texts.get(isPermitted ? "search.help" : "search.observing"));
     }
 
-    Summary summary() {
+    private Summary summary() {
         if (viewModel.state().get().equals(HotKeysViewModel.State.NOTHING)) {
             // another deployment is shown
             viewModel.prepare();
@@ -95,15 +131,11 @@ final class HotKeysPane {
                         .orElseGet(() -> new Summary(texts.get("hot"), cost));
     }
 
-    List<String> notes() {
+    private List<String> notes() {
         HotKeysViewModel.State state = viewModel.state().get();
         List<String> notes = new ArrayList<>(state.failure().stream().toList());
         state.report().ifPresent(report -> notes.addAll(missing.missing(report.participation())));
         return notes;
-    }
-
-    Optional<Table> table() {
-        return fitting().map(HotKeysPane::table);
     }
 
     private static Table table(Report report) {

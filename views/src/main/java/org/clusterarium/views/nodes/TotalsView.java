@@ -1,41 +1,30 @@
-package org.clusterarium.views.hosts;
+package org.clusterarium.views.nodes;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import javafx.geometry.HPos;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.FlowPane;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** The sums below the hosts tree. */
-public final class TotalsView extends VBox {
+/** The sums above the table of nodes. */
+public final class TotalsView extends FlowPane {
     private final Messages messages;
     private final Quantities quantities;
-    private final GridPane grid = new GridPane();
+
     private final Map<String, Label> values = new LinkedHashMap<>();
     private final Subscription updates;
 
-    public TotalsView(HostsTreeViewModel viewModel, Messages messages) {
+    public TotalsView(MomentViewModel moment, Messages messages) {
         this.messages = messages;
         quantities = new Quantities(messages.locale());
         getStyleClass().add("totals");
-        Parts.style(this, TotalsView.class, "Hosts.css");
+        Parts.style(this, TotalsView.class, "Nodes.css");
         setMinHeight(USE_PREF_SIZE);
-        Label title = Parts.label(messages.get("totals").toUpperCase(messages.locale()), "section-title");
-        ColumnConstraints names = new ColumnConstraints();
-        names.setHgrow(Priority.ALWAYS);
-        ColumnConstraints figures = new ColumnConstraints();
-        figures.setHalignment(HPos.RIGHT);
-        grid.getColumnConstraints().setAll(names, figures);
-        grid.getStyleClass().add("totals-grid");
-        getChildren().setAll(title, grid);
-        updates = viewModel.totals().subscribe(this::show);
+        updates = moment.snapshot().map(Totals::of).subscribe(this::show);
     }
 
     public void dispose() {
@@ -64,7 +53,7 @@ public final class TotalsView extends VBox {
     private Label addRow(String key) {
         Label name = Parts.label(messages.get("totals." + key), "totals-name");
         Label value = Parts.fixedLabel("", "totals-value");
-        grid.addRow(values.size(), name, value);
+        getChildren().add(Parts.row("totals-pair", name, value));
         return value;
     }
 }

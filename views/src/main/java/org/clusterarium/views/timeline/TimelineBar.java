@@ -1,61 +1,56 @@
 package org.clusterarium.views.timeline;
 
-import java.util.List;
 import java.util.Locale;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
-import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
-import javafx.scene.control.ContextMenu;
-import javafx.scene.control.MenuItem;
+import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.util.StringConverter;
 import org.clusterarium.model.watch.SimulationClock;
-import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The row above the lanes: play, step, speed, live, zoom, export, and in words which moment is shown. */
-final class TransportBar extends HBox {
+/** The timeline as one bar: play, step and speed at the left, the phases of the latest incident, and at the right which moment is shown. */
+public final class TimelineBar extends HBox {
+    private static final long MAX_SINCE_MICROS = 60_000_000;
+
     private final TimelineViewModel viewModel;
     private final ChangeListener<Object> onDeployment = (observable, before, now) -> offerSpeeds();
     private final Messages messages;
     private final Quantities quantities;
-    private final Pill state = new Pill("", Tone.MUTED);
+    private final Label state = Parts.fixedLabel("", "muted");
+    private final PhaseBar phases;
     private final Button play;
     private final FontIcon playIcon = new FontIcon("mdi2p-pause");
-    private final Button export;
-    private final ContextMenu exports = new ContextMenu();
+
     private final ChoiceBox<Double> speed = new ChoiceBox<>();
     private final Button step;
-    private String shown = "";
 
-    TransportBar(TimelineViewModel viewModel, Messages messages) {
+    /** @param clock tells which moment is shown */
+    public TimelineBar(TimelineViewModel viewModel, Node clock, Locale language) {
         this.viewModel = viewModel;
-        this.messages = messages;
-        quantities = new Quantities(messages.locale());
-        getStyleClass().add("transport-bar");
+        messages = Messages.of(TimelineView.class, "Timeline", language);
+        quantities = new Quantities(language);
+        phases = new PhaseBar(viewModel, messages);
+        getStyleClass().add("timeline-bar");
+        Parts.style(this, TimelineView.class, "Timeline.css");
         MomentViewModel moment = viewModel.moment();
         play = button("play", playIcon, moment::togglePlaying);
         step = button("step", new FontIcon("mdi2s-step-forward"), () -> moment.advance(SimulationClock::step));
         step.managedProperty().bind(step.visibleProperty());
-        export = button("export", new FontIcon("mdi2e-export-variant"), this::showExports);
-        export.setText(messages.get("export"));
-        export.setVisible(false);
-        export.managedProperty().bind(export.visibleProperty());
-        Button live = button("live", new FontIcon("mdi2r-record"), moment::goLive);
-        live.setText(messages.get("live"));
-        // the top bar says which moment is shown
+        Button live = Parts.button("timeline-live", messages.get("live"), moment::goLive, "flat", "compact");
+        Hint.explain(live, messages.get("live.tooltip"));
         live.visibleProperty()
                 .bind(moment.live()
                         .or(Bindings.createBooleanBinding(
@@ -63,9 +58,7 @@ final class TransportBar extends HBox {
                         .not());
         live.managedProperty().bind(live.visibleProperty());
         state.setId("timeline-state");
-        state.setVisible(false);
-        Region spacer = new Region();
-        HBox.setHgrow(spacer, Priority.ALWAYS);
+        HBox.setHgrow(phases.node(), Priority.ALWAYS);
         getChildren()
                 .addAll(
                         button("previous", new FontIcon("mdi2s-skip-previous"), viewModel::toPreviousEvent),
@@ -73,30 +66,14 @@ final class TransportBar extends HBox {
                         step,
                         button("next", new FontIcon("mdi2s-skip-next"), viewModel::toNextEvent),
                         speedBox(),
-                        live,
-                        state,
-                        spacer,
-                        button("zoomOut", new FontIcon("mdi2m-magnify-minus-outline"), () -> zoom(1.6)),
-                        button("zoomIn", new FontIcon("mdi2m-magnify-plus-outline"), () -> zoom(1 / 1.6)),
-                        export);
+                        phases.node(),
+                        Parts.column("timeline-moment", clock, Parts.row("timeline-since", state, live)));
     }
 
-    /** Before the buttons that zoom. */
-    void add(Node tool) {
-        getChildren().add(getChildren().indexOf(state) + 2, tool);
-    }
-
-    void setExports(List<MenuItem> offered) {
-        exports.getItems().setAll(offered);
-        export.setVisible(!offered.isEmpty());
-    }
-
-    private void showExports() {
-        exports.show(export, Side.BOTTOM, 0, 0);
-    }
-
-    private void zoom(double factor) {
-        viewModel.zoom(factor, viewModel.moment().timeMicros().get());
+    /** For a picture, in which nothing can be pressed. */
+    public void hideControls() {
+        state.getStyleClass().add("timeline-alone");
+        getChildren().setAll(phases.node(), state);
     }
 
     private Button button(String key, FontIcon icon, Runnable action) {
@@ -120,6 +97,15 @@ final class TransportBar extends HBox {
         step.setVisible(isSimulation);
         speed.getItems().setAll(viewModel.speeds());
         speed.setTooltip(new Tooltip(messages.get(isSimulation ? "speed.simulation.tooltip" : "speed.tooltip")));
+    }
+
+    /** The time since the start of the incident. In the present it ends after a while, so that an idle window draws nothing. */
+    private String since(MomentViewModel moment) {
+        long micros = moment.timeMicros().get() - phases.startMicros().orElse(Long.MAX_VALUE);
+        if (micros < 0 || micros > MAX_SINCE_MICROS && moment.live().get()) {
+            return "";
+        }
+        return "+" + (moment.playing().get() ? quantities.roughSeconds(micros) : quantities.seconds(micros));
     }
 
     private Node speedBox() {
@@ -163,22 +149,12 @@ final class TransportBar extends HBox {
         }
     }
 
-    /** Says which moment is shown; called once per frame. */
-    void refresh() {
+    /** Draws the moment; called once per frame. */
+    public void renderFrame() {
+        phases.renderFrame();
         MomentViewModel moment = viewModel.moment();
         boolean playing = moment.playing().get();
-        String since = viewModel
-                .lastFault()
-                .map(fault -> messages.get(
-                        "state.sinceFault",
-                        quantities.seconds(moment.timeMicros().get() - fault.timeMicros())))
-                .orElse("");
-        String text = since;
-        if (!text.equals(shown)) {
-            shown = text;
-            state.setText(text);
-            state.setVisible(!text.isEmpty());
-        }
+        state.setText(since(moment));
         String icon = playing ? "mdi2p-pause" : "mdi2p-play";
         if (!icon.equals(playIcon.getIconLiteral())) {
             playIcon.setIconLiteral(icon);

@@ -1,0 +1,68 @@
+package org.clusterarium.views.chaos;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import javafx.scene.control.MenuItem;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.FaultWords;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
+
+/** The faults that the state of a host or node allows, as items of its menu. They are greyed while no fault is possible. */
+public final class FaultItems {
+    private final MomentViewModel moment;
+    private final LabControl lab;
+    private final Messages messages;
+
+    public FaultItems(LabControl lab, Locale language) {
+        moment = lab.moment();
+        this.lab = lab;
+        messages = Messages.of(FaultItems.class, "Chaos", language);
+    }
+
+    /** The more common ones come first. None for a host of others. */
+    public List<MenuItem> ofHost(String name) {
+        List<MenuItem> items = new ArrayList<>();
+        for (HostControl host : HostControl.of(moment.snapshot().get(), HostControl.faults(moment))) {
+            if (host.name().equals(name) && host.state() != ProcessState.UNKNOWN) {
+                items.add(item(host.power()));
+                items.add(item(
+                        messages.get(host.isCutOff() ? "host.connect" : "host.cutOff", name), host.turnsNetwork()));
+                host.further().stream().filter(lab::isPossible).map(this::item).forEach(items::add);
+            }
+        }
+        return items;
+    }
+
+    /** None for a node of others. */
+    public List<MenuItem> ofNode(NodeId node) {
+        NodeStatus status = moment.snapshot().get().nodes().get(node);
+        List<Fault> faults = switch (status == null ? ProcessState.UNKNOWN : status.process()) {
+            case RUNNING -> List.of(new Fault.KillNode(node), new Fault.PauseNode(node));
+            case PAUSED -> List.of(new Fault.ResumeNode(node), new Fault.KillNode(node));
+            case KILLED -> List.of(new Fault.BootNode(node));
+            case UNKNOWN -> List.of();
+        };
+        return faults.stream().map(this::item).toList();
+    }
+
+    private MenuItem item(Fault fault) {
+        return item(
+                new FaultWords(messages.locale())
+                        .of(fault, NodeNames.of(moment.snapshot().get())::of),
+                fault);
+    }
+
+    private MenuItem item(String text, Fault fault) {
+        MenuItem item = new MenuItem(text);
+        item.setMnemonicParsing(false);
+        item.setDisable(lab.obstacle().isPresent());
+        item.setOnAction(event -> lab.inject(fault));
+        return item;
+    }
+}

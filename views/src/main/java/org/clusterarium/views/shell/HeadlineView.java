@@ -1,0 +1,73 @@
+package org.clusterarium.views.shell;
+
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.chaos.MomentView;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Reasons;
+import org.clusterarium.views.wizard.catalog.WizardKind;
+import org.clusterarium.views.words.Messages;
+
+/** The top of the tab Live: how the deployment is, and the two most common things to do. Its height never changes. */
+final class HeadlineView extends HBox {
+    private final WindowViewModel window;
+    private final WizardDialogs wizards;
+    private final SideColumn column;
+    private final MomentView sentence;
+    private final AnswerView answer;
+    private final Button add;
+    private final HBox addBox;
+    private final ToggleButton chaos;
+    private Optional<String> obstacle = Optional.of("");
+
+    HeadlineView(WindowViewModel window, WizardDialogs wizards, SideColumn column, Messages texts) {
+        this.window = window;
+        this.wizards = wizards;
+        this.column = column;
+        getStyleClass().add("headline");
+        sentence = new MomentView(window.moment(), window.lesson()::isAsking, texts.locale());
+        answer = new AnswerView(window, sentence, texts);
+        HBox.setHgrow(answer, Priority.ALWAYS);
+        add = Parts.button(
+                "add-node",
+                texts.get("addNode"),
+                () -> wizards.action(WizardKind.ADD_NODE).runIfPossible());
+        addBox = Parts.row("headline-button", add);
+        chaos = Parts.toggle("chaos-toggle", texts.get("chaosPanel"));
+        chaos.setOnAction(event -> turnChaos());
+        getChildren().setAll(answer, addBox, chaos);
+    }
+
+    private void turnChaos() {
+        if (column.showsChaos()) {
+            window.navigation().chaos().set(false);
+        } else {
+            window.navigation().show("chaos");
+            column.reveal();
+        }
+    }
+
+    /** Called once per frame. */
+    void refresh() {
+        sentence.refresh();
+        Parts.show(
+                chaos,
+                window.moment().deployment().get().flatMap(Deployment::lab).isPresent());
+        chaos.setSelected(column.showsChaos());
+        Parts.show(addBox, window.moment().operations().isPresent());
+        Optional<String> now = wizards.gate().obstacle(WizardKind.ADD_NODE);
+        if (!now.equals(obstacle)) {
+            obstacle = now;
+            add.setDisable(now.isPresent());
+            Reasons.explain(addBox, add, wizards.gate().label(WizardKind.ADD_NODE));
+        }
+    }
+
+    void dispose() {
+        answer.dispose();
+    }
+}

@@ -1,0 +1,153 @@
+package org.clusterarium.views.shell;
+
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
+import org.clusterarium.views.control.Changes;
+import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.inspector.InspectorView;
+import org.clusterarium.views.inspector.InspectorViewModel;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.operation.OperationStrip;
+import org.clusterarium.views.shell.DeploymentPage.Place;
+import org.clusterarium.views.words.Messages;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/**
+ * The column at the right: a page or the details of the selection, and below it the staged plan or the operation. A plan takes the whole column until it is
+ * folded. Beside a lesson, which has the place of the column, the plan stands below the lesson.
+ */
+final class SideColumn extends VBox {
+    /** Of the height: the story stays in sight while an operation runs. */
+    private static final double STRIP_SHARE = 0.55;
+
+    private final WindowViewModel window;
+    private final Navigation navigation;
+    private final SectionsView pages;
+    private final InspectorViewModel selected;
+    private final InspectorView inspector;
+    private final VBox details;
+    private final StackPane upper;
+    private final OperationStrip strip;
+    private final VBox lessonColumn;
+    private final Subscription updates;
+
+    /** @param lessonColumn holds the lesson while one is given */
+    SideColumn(DeploymentPage.Context of, OperationStrip strip, VBox lessonColumn) {
+        window = of.window();
+        navigation = window.navigation();
+        this.strip = strip;
+        this.lessonColumn = lessonColumn;
+        setId("side-column");
+        pages = new SectionsView(Place.LIVE, of);
+        Messages texts = of.texts(InspectorView.class, "Inspector");
+        selected = new InspectorViewModel(window.moment(), window.selection(), texts);
+        inspector = new InspectorView(selected, texts);
+        VBox.setVgrow(inspector, Priority.ALWAYS);
+        Button back = Parts.button(
+                "state-back", texts.get("back"), new FontIcon("mdi2a-arrow-left"), this::unselect, "flat", "compact");
+        Hint.explain(back, texts.get("back.help"));
+        details = new VBox(back, inspector);
+        upper = new StackPane(pages, details);
+        upper.getStyleClass().add("panel");
+        upper.setMinHeight(0);
+        upper.setPrefHeight(0);
+        VBox.setVgrow(upper, Priority.ALWAYS);
+        getChildren().setAll(upper);
+        updates = navigation
+                .follow(this::arrange)
+                .and(Changes.follow(
+                        this::arrange,
+                        strip.needed(),
+                        strip.filling(),
+                        selected.node(),
+                        selected.slot(),
+                        window.presenting(),
+                        window.lesson().isBeside(),
+                        heightProperty(),
+                        lessonColumn.heightProperty()));
+    }
+
+    private void arrange() {
+        boolean hasLesson = window.lesson().isBeside().get();
+        boolean isPresenting = window.presenting().get();
+        // a forecast is worth showing to a class, unless a lesson needs the room
+        boolean hasPage = navigation.column().get()
+                && (isPresenting
+                        ? navigation.isShown("whatif") && !hasLesson
+                        : navigation.tab().get() == Place.LIVE);
+        boolean isWhole = hasPage ? strip.filling().get() : !hasLesson;
+        VBox holder = hasLesson && !hasPage ? lessonColumn : this;
+        placeStrip(holder, isWhole);
+        Parts.show(upper, hasPage && !isWhole);
+        Parts.show(this, hasPage || getChildren().contains(strip));
+        boolean hasDetails =
+                (selected.node().get().isPresent() || selected.slot().get().isPresent())
+                        && (navigation.isShown("state") || navigation.isShown("chaos"));
+        details.setVisible(hasDetails);
+        pages.setVisible(!hasDetails);
+        pages.showHead(!isPresenting);
+        pages.update();
+    }
+
+    private void placeStrip(VBox holder, boolean isWhole) {
+        boolean isNeeded = strip.needed().get();
+        if (strip.getParent() instanceof VBox before && (before != holder || !isNeeded)) {
+            before.getChildren().remove(strip);
+        }
+        if (isNeeded && strip.getParent() == null) {
+            holder.getChildren().add(strip);
+        }
+        VBox.setVgrow(strip, isWhole ? Priority.ALWAYS : Priority.NEVER);
+        strip.setMaxHeight(isWhole ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
+    }
+
+    private void unselect() {
+        window.selection().node().set(Optional.empty());
+        window.selection().host().set(Optional.empty());
+        window.selection().slot().set(SelectionViewModel.NO_SLOT);
+    }
+
+    /** Whether the user sees the chaos panel. */
+    boolean showsChaos() {
+        return upper.isVisible()
+                && pages.isVisible()
+                && navigation.isShown("chaos")
+                && navigation.chaos().get();
+    }
+
+    /** Takes away what covers the page that the user has asked for. */
+    void reveal() {
+        if (strip.filling().get()) {
+            strip.folded().set(true);
+        }
+        if (navigation.isShown("chaos")) {
+            navigation.chaos().set(true);
+            unselect();
+        }
+    }
+
+    /** Holds the page or the details. */
+    Node page() {
+        return details.isVisible() ? details : pages.body();
+    }
+
+    void pulse(long elapsedWallMicros) {
+        strip.pulse(elapsedWallMicros);
+        if (upper.isVisible()) {
+            pages.pulse(elapsedWallMicros);
+        }
+    }
+
+    void dispose() {
+        updates.unsubscribe();
+        strip.dispose();
+        pages.dispose();
+        inspector.dispose();
+    }
+}

@@ -1,0 +1,129 @@
+package org.clusterarium.views.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.theme.Token;
+
+/**
+ * A named stretch of an incident.
+ *
+ * @param fromMicros its start, on the clock of the deployment
+ * @param toMicros its end, not before its start
+ */
+record Phase(Kind kind, long fromMicros, long toMicros) {
+    /** From {@link #OFF} to {@link #PROMOTED}, in the order of a failover. */
+    enum Kind {
+        CALM(Token.LINE_STRONG),
+        HEALTHY(Token.LINE_STRONG),
+        BEFORE(Token.LINE_STRONG),
+        OFF(Token.DANGER),
+        FAULT(Token.DANGER),
+        SILENT(Token.DANGER),
+        SUSPECTED(Token.WARN),
+        FAILED(Token.WARN),
+        WAITING(Token.WARN),
+        ELECTION(Token.MESSAGE_AUTH_REQUEST),
+        PROMOTION(Token.MESSAGE_AUTH_REQUEST),
+        PROMOTED(Token.INFO),
+        REPAIRED(Token.LINE_STRONG),
+        ANSWERS(Token.LINE_STRONG),
+        BACK(Token.OK);
+
+        final Token colour;
+
+        Kind(Token colour) {
+            this.colour = colour;
+        }
+
+        boolean isOfFailover() {
+            return compareTo(OFF) >= 0 && compareTo(PROMOTED) <= 0;
+        }
+    }
+
+    long micros() {
+        return toMicros - fromMicros;
+    }
+
+    /** All of a timeline up to a moment: what was before its latest incident, and the phases of that incident. Never empty. */
+    static List<Phase> of(Timeline timeline, long endMicros) {
+        long begin = Math.min(timeline.startMicros(), endMicros);
+        Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
+        if (story.isEmpty()) {
+            return List.of(new Phase(Kind.CALM, begin, endMicros));
+        }
+        long start = story.get().startMicros();
+        DeploymentSnapshot before = timeline.snapshotAt(start - 1);
+        boolean wasHealthy = FailoverStory.latest(timeline, start - 1).isEmpty()
+                && !before.nodes().isEmpty()
+                && before.nodes().keySet().stream().allMatch(before::answers);
+        return of(
+                new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros),
+                story.get().steps());
+    }
+
+    /** Divides a stretch at the steps that begin a phase. */
+    static List<Phase> of(Phase whole, List<StoryStep> steps) {
+        List<Phase> phases = new ArrayList<>(List.of(whole));
+        for (StoryStep step : steps) {
+            kind(step).filter(kind -> isNews(kind, phases)).ifPresent(kind -> {
+                Phase last = phases.removeLast();
+                // a replica waits from the moment at which its master is declared failed
+                boolean renames = kind == Kind.WAITING && last.kind == Kind.FAILED;
+                long from = renames ? last.fromMicros : Math.clamp(step.timeMicros(), last.fromMicros, last.toMicros);
+                if (!renames) {
+                    phases.add(new Phase(last.kind, last.fromMicros, from));
+                }
+                phases.add(new Phase(kind, from, last.toMicros));
+            });
+        }
+        return phases;
+    }
+
+    /** Many nodes take the same steps, each at its own time. The first one begins the phase. */
+    private static boolean isNews(Kind kind, List<Phase> phases) {
+        return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
+            case FAULT, SILENT -> earlier.isOfFailover();
+            case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0;
+            case REPAIRED, BACK -> earlier == kind;
+            default -> earlier.isOfFailover() && earlier.compareTo(kind) >= 0;
+        });
+    }
+
+    private static Optional<Kind> kind(StoryStep step) {
+        boolean kills = step.fault()
+                .filter(fault -> fault instanceof Fault.KillHost || fault instanceof Fault.KillNode)
+                .isPresent();
+        return switch (step.kind()) {
+            case FAULT -> Optional.of(kills ? Kind.OFF : Kind.FAULT);
+            case SILENT -> Optional.of(Kind.SILENT);
+            case PFAIL -> Optional.of(Kind.SUSPECTED);
+            case FAIL_AGREED -> Optional.of(Kind.FAILED);
+            case ELECTION_SCHEDULED -> Optional.of(Kind.WAITING);
+            case ELECTION_STARTED -> Optional.of(Kind.ELECTION);
+            case PROMOTED -> Optional.of(Kind.PROMOTED);
+            case REPAIR -> Optional.of(Kind.REPAIRED);
+            case ANSWERS, PFAIL_CLEARED -> Optional.of(Kind.ANSWERS);
+            case ALL_RETURNED -> Optional.of(Kind.BACK);
+            case SENTINEL_EVENT -> step.news().flatMap(news -> kind(news.event()));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Kind> kind(String event) {
+        return switch (event) {
+            case "+sdown" -> Optional.of(Kind.SUSPECTED);
+            case "+odown" -> Optional.of(Kind.FAILED);
+            case "+try-failover", "+vote-for-leader" -> Optional.of(Kind.ELECTION);
+            case "+elected-leader" -> Optional.of(Kind.PROMOTION);
+            case "+switch-master" -> Optional.of(Kind.PROMOTED);
+            case "-sdown" -> Optional.of(Kind.ANSWERS);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package org.clusterarium.views.timeline;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.text.TextAlignment;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Brush;
+import org.clusterarium.views.control.Brush.Lettering;
+import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
+
+/** Draws the latest incident as a bar of named phases, with a mark at the moment shown. A click or a drag goes to another moment. */
+final class PhaseBar {
+    /** To find the incident, all events are read. */
+    private static final long READ_EVERY_MICROS = 100_000;
+
+    private final TimelineViewModel viewModel;
+    private final Messages messages;
+    private final Quantities quantities;
+    private final CanvasStack canvas = new CanvasStack(1);
+    private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
+    private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
+    private Optional<Timeline> read = Optional.empty();
+    private List<Object> drawn = List.of();
+
+    PhaseBar(TimelineViewModel viewModel, Messages messages) {
+        this.viewModel = viewModel;
+        this.messages = messages;
+        quantities = new Quantities(messages.locale());
+        canvas.setId("timeline-phases");
+        // the keys of the window move through time
+        canvas.setFocusTraversable(false);
+        canvas.setOnMousePressed(event -> viewModel.seek(scale.time(event.getX())));
+        canvas.setOnMouseDragged(canvas.getOnMousePressed());
+    }
+
+    Node node() {
+        return canvas;
+    }
+
+    /** When the incident began; empty without one. */
+    OptionalLong startMicros() {
+        return phases.size() > 1 ? OptionalLong.of(phases.get(1).fromMicros()) : OptionalLong.empty();
+    }
+
+    /** Draws only what has changed; called once per frame. */
+    void renderFrame() {
+        MomentViewModel moment = viewModel.moment();
+        readPhases(moment);
+        Brush brush = canvas.brush();
+        double width = canvas.canvasWidth();
+        scale = PhaseScale.of(phases, phase -> brush.width(name(phase), Lettering.BODY) + 8 * brush.zoom(), width);
+        long mark = Math.round(
+                moment.live().get() ? width : scale.x(moment.timeMicros().get()));
+        List<String> labels =
+                IntStream.range(0, phases.size()).mapToObj(this::label).toList();
+        List<Object> next = List.of(
+                labels,
+                scale.edges().stream().map(Math::round).toList(),
+                mark,
+                canvas.palette().revision().get());
+        if (!next.equals(drawn)) {
+            drawn = next;
+            draw(canvas.wiped(0), labels, mark);
+            canvas.setAccessibleText(messages.get("phases", String.join(", ", labels)));
+        }
+    }
+
+    private void readPhases(MomentViewModel moment) {
+        long end = Math.max(
+                moment.timeMicros().get(),
+                moment.deployment().get().map(Deployment::nowMicros).orElse(0L));
+        // in slow motion and single steps, a millisecond can matter
+        double pace = moment.clock().isEmpty()
+                ? 1
+                : moment.playing().get() ? Math.min(1, moment.speed().get()) : 0;
+        boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= Math.max(1, READ_EVERY_MICROS * pace);
+        if (isStale || !read.equals(moment.timeline())) {
+            read = moment.timeline();
+            read.ifPresent(timeline -> phases = Phase.of(timeline, end));
+        }
+    }
+
+    private String name(Phase phase) {
+        return messages.get("phase." + phase.kind().name());
+    }
+
+    /** The bar is not to scale, so a phase that is over tells how long it took, where there is room. */
+    private String label(int index) {
+        Phase phase = phases.get(index);
+        Brush brush = canvas.brush();
+        double room = scale.width(index) - 4 * brush.zoom();
+        String timed = name(phase) + " · " + quantities.seconds(phase.micros());
+        boolean isOver = index > 0 && index < phases.size() - 1;
+        return isOver && brush.width(timed, Lettering.BODY) <= room
+                ? timed
+                : brush.cut(name(phase), room, Lettering.BODY);
+    }
+
+    private void draw(GraphicsContext graphics, List<String> labels, double mark) {
+        Brush brush = canvas.brush();
+        double zoom = brush.zoom();
+        double top = 21 * zoom;
+        for (int i = 0; i < phases.size(); i++) {
+            double x = Math.round(scale.edges().get(i));
+            graphics.setFill(brush.palette().color(phases.get(i).kind().colour));
+            graphics.fillRoundRect(x, top, Math.max(1, scale.width(i) - 2 * zoom), 11 * zoom, 5 * zoom, 5 * zoom);
+            graphics.setFill(brush.palette().color(Token.MUTED));
+            brush.text(graphics, labels.get(i), x, 8 * zoom, Lettering.BODY, TextAlignment.LEFT);
+        }
+        graphics.setFill(brush.palette().color(Token.TEXT));
+        graphics.fillRect(
+                Math.max(0, Math.min(mark - zoom, canvas.canvasWidth() - 3 * zoom)),
+                top - 5 * zoom,
+                3 * zoom,
+                21 * zoom);
+    }
+}

@@ -1,0 +1,59 @@
+package org.clusterarium.views.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Where phases stand on a bar. Each has room for its name, because an election takes milliseconds. They share the rest by their durations, but long ones count
+ * as short: so an incident stays readable, however long ago it was.
+ *
+ * @param edges pixels from the left; one more than there are phases
+ */
+record PhaseScale(List<Phase> phases, List<Double> edges) {
+    private static final long MAX_FAILOVER_MICROS = 8_000_000;
+    private static final long MAX_QUIET_MICROS = 2_000_000;
+
+    /** @param leastWidth pixels that a phase needs for its name */
+    static PhaseScale of(List<Phase> phases, ToDoubleFunction<Phase> leastWidth, double width) {
+        double needed = phases.stream().mapToDouble(leastWidth).sum();
+        double weights = phases.stream().mapToDouble(PhaseScale::weight).sum();
+        List<Double> edges = new ArrayList<>(List.of(0.0));
+        for (Phase phase : phases) {
+            double own = leastWidth.applyAsDouble(phase) * Math.min(1, width / needed);
+            edges.add(edges.getLast() + own + Math.max(0, width - needed) * weight(phase) / weights);
+        }
+        return new PhaseScale(phases, edges);
+    }
+
+    private static double weight(Phase phase) {
+        boolean isQuiet = !phase.kind().isOfFailover() || phase.kind() == Phase.Kind.PROMOTED;
+        return Math.clamp(phase.micros(), 1, isQuiet ? MAX_QUIET_MICROS : MAX_FAILOVER_MICROS);
+    }
+
+    double width(int index) {
+        return edges.get(index + 1) - edges.get(index);
+    }
+
+    /** The place of a moment; moments outside the phases are at the ends. */
+    double x(long micros) {
+        for (int i = 0; i < phases.size(); i++) {
+            Phase phase = phases.get(i);
+            if (micros < phase.toMicros()) {
+                return edges.get(i) + width(i) * Math.max(0, micros - phase.fromMicros()) / Math.max(1, phase.micros());
+            }
+        }
+        return edges.getLast();
+    }
+
+    /** The moment at a place; places outside the bar are at its ends. */
+    long time(double x) {
+        for (int i = 0; i < phases.size(); i++) {
+            if (x < edges.get(i + 1)) {
+                Phase phase = phases.get(i);
+                return phase.fromMicros() + Math.round(phase.micros() * Math.max(0, x - edges.get(i)) / width(i));
+            }
+        }
+        return phases.getLast().toMicros();
+    }
+}

@@ -1,0 +1,298 @@
+package org.clusterarium.views.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Region;
+import javafx.stage.Stage;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.FaultLines;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.FxStage;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.SampleOperations;
+import org.clusterarium.views.SampleRemote;
+import org.clusterarium.views.SampleSimulation;
+import org.clusterarium.views.chaos.FaultItems;
+import org.clusterarium.views.chaos.LabControl;
+import org.clusterarium.views.lesson.LessonCatalog;
+import org.clusterarium.views.shell.DeploymentPage.Place;
+import org.clusterarium.views.theme.Theme;
+import org.clusterarium.views.topology.TopologyView;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The frame around the picture: how the room is shared, and that nothing moves. */
+class LiveTabTest {
+    private final SampleOperations port = new SampleOperations();
+    private WindowViewModel window;
+    private WindowView view;
+    private Stage stage;
+
+    private void open(int width, int height, Locale language, Deployment shown) {
+        window = new WindowViewModel(
+                new WindowSettings(Theme.DARK, language, false, 100, width, height), Platform::runLater);
+        view = FxStage.onFx(() -> {
+            window.watch(shown);
+            return new WindowView(window);
+        });
+        stage = FxStage.show(view, Theme.DARK, width, height);
+        act(() -> {});
+    }
+
+    private void openLab(int width, int height) {
+        open(width, height, Locale.ENGLISH, new SampleDeployment(SampleDeployment.END).offering(port));
+    }
+
+    @AfterEach
+    void close() {
+        FxStage.onFx(() -> {
+            view.dispose();
+            stage.close();
+        });
+    }
+
+    private void act(Runnable action) {
+        FxStage.onFx(action);
+        FxStage.settle(stage, () -> view.renderFrame(0));
+    }
+
+    private void press(String selector) {
+        act(() -> ((ButtonBase) view.lookup(selector)).fire());
+    }
+
+    private static Bounds place(Node node) {
+        return node.localToScene(node.getLayoutBounds());
+    }
+
+    private Bounds place(String selector) {
+        return FxStage.onFx(() -> place(view.lookup(selector)));
+    }
+
+    private Bounds picture() {
+        return FxStage.onFx(() -> place(view.lookupAll("*").stream()
+                .filter(TopologyView.class::isInstance)
+                .findFirst()
+                .orElseThrow()));
+    }
+
+    private boolean isShown(String selector) {
+        return FxStage.onFx(() -> view.lookupAll(selector).stream()
+                .anyMatch(node ->
+                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible)));
+    }
+
+    private void stageMaintenance() {
+        ClusterSurvey now = SampleOperations.survey(window.moment().snapshot().get());
+        port.showing(now);
+        window.staged().stage(MaintenancePlanner.plan(now.picture(), List.of("host01"), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1440, 900, false, 0.5", "1280, 720, false, 0.45", "1280, 720, true, 0.4"})
+    void thePictureHasItsShareAndAPlanMovesNothing(int width, int height, boolean hasLesson, double share) {
+        openLab(width, height);
+        if (hasLesson) {
+            act(this::giveLesson);
+            assertThat(isShown("#lesson")).isTrue();
+            assertThat(isShown("#side-column")).isFalse();
+        }
+        List<Bounds> before = List.of(picture(), place(".headline"), place(".timeline-view"));
+        assertThat(picture().getWidth() * picture().getHeight()).isGreaterThanOrEqualTo(share * width * height);
+
+        act(this::stageMaintenance);
+        FxStage.picture(stage, "live-plan-" + width + (hasLesson ? "-lesson" : ""));
+
+        assertThat(List.of(picture(), place(".headline"), place(".timeline-view")))
+                .isEqualTo(before);
+        assertThat(isShown("#operation-apply")).isTrue();
+        assertThat(place("#operation-apply").getMaxY()).isLessThan(height);
+    }
+
+    private void giveLesson() {
+        Deployment lab = window.moment().deployment().get().orElseThrow();
+        window.labs().set(Optional.of(WindowViewTest.NO_LABS));
+        window.lesson().open(LessonCatalog.lesson("a-host-dies", Locale.ENGLISH));
+        window.watch(lab);
+    }
+
+    @Test
+    void nothingMovesDuringAFailover() {
+        openLab(1280, 720);
+        List<Bounds> before = List.of(picture(), place("#further-host01"), place("#timeline-phases"));
+
+        for (long micros : List.of(SampleDeployment.KILL - 1, SampleDeployment.FAIL, SampleDeployment.COVERED)) {
+            act(() -> window.moment().seek(micros));
+            assertThat(List.of(picture(), place("#further-host01"), place("#timeline-phases")))
+                    .isEqualTo(before);
+        }
+    }
+
+    @Test
+    void theStoryIsReadBelowTheChaosPanelAndGetsItsRoomWhenThatIsFolded() {
+        open(1440, 900, Locale.ENGLISH, new SampleDeployment(SampleDeployment.BOOT - 1));
+        Bounds room = place(".story-scroll");
+
+        assertThat(room.getMinY()).isGreaterThan(place("#kill-host03").getMaxY());
+        assertThat(FxStage.onFx(() -> view.lookupAll("#story .story-line").stream()
+                        .filter(line -> room.contains(place(line)))
+                        .count()))
+                .isGreaterThanOrEqualTo(8);
+
+        press("#chaos-toggle");
+        assertThat(isShown(".chaos")).isFalse();
+        assertThat(place(".story-scroll").getHeight()).isGreaterThan(room.getHeight() + 100);
+    }
+
+    @Test
+    void aLineOfTheStoryLeadsToItsMomentAndOneClickReplaysTheFailover() {
+        openLab(1440, 900);
+
+        act(() -> clickLine("#story", "promoted"));
+        assertThat(window.moment().timeMicros().get()).isEqualTo(SampleDeployment.PROMOTION);
+        act(() -> clickLine("#story", "killed"));
+        assertThat(window.moment().timeMicros().get()).isEqualTo(SampleDeployment.KILL);
+        act(() -> clickLine("#story-later", "promoted"));
+        assertThat(window.moment().timeMicros().get()).isEqualTo(SampleDeployment.PROMOTION);
+
+        FxStage.onFx(() -> {
+            ((ButtonBase) view.lookup("#story-replay")).fire();
+            assertThat(window.moment().timeMicros().get()).isEqualTo(SampleDeployment.KILL - 1_000_000);
+            assertThat(window.moment().playing().get()).isTrue();
+        });
+    }
+
+    private void clickLine(String story, String word) {
+        view.lookupAll(story + " .story-text").stream()
+                .filter(text -> ((Labeled) text).getText().contains(word))
+                .findFirst()
+                .orElseThrow()
+                .fireEvent(new MouseEvent(
+                        MouseEvent.MOUSE_CLICKED,
+                        0,
+                        0,
+                        0,
+                        0,
+                        MouseButton.PRIMARY,
+                        1,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        true,
+                        null));
+    }
+
+    @Test
+    void aLongStoryAndTheStepsOfAnOperationShareTheColumn() {
+        openLab(1440, 900);
+        act(this::stageMaintenance);
+        act(() -> window.operations().apply());
+        act(() -> port.happens(new OperationEvent.Begun(0)));
+        FxStage.picture(stage, "live-running");
+
+        Region strip = (Region) view.lookup("#operation-strip");
+        assertThat(strip.getHeight())
+                .isGreaterThan(0.9 * Math.min(strip.prefHeight(strip.getWidth()), strip.getMaxHeight()));
+        assertThat(isShown("#story")).isTrue();
+        assertThat(place(".story-scroll").getHeight()).isGreaterThan(100);
+        assertThat(place(".story-scroll").getMaxY())
+                .isLessThan(place("#operation-strip").getMinY());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void everyPageLeadsToItsTabAndTheTopBarStaysWhole(String language) {
+        open(1280, 720, Locale.of(language), new SampleRemote(ConnectionLabel.PROD).offering(port));
+        Bounds last = place("#tab-configuration");
+        assertThat(DeploymentPages.of(window.moment()))
+                .extracting(DeploymentPage::place)
+                .containsAll(Place.TABS);
+
+        for (DeploymentPage page : DeploymentPages.of(window.moment())) {
+            act(() -> view.run("show." + page.id()));
+            FxStage.picture(stage, "page-" + page.id() + "-" + language);
+            if (page.place() != Place.DRAWER) {
+                String tab =
+                        page.place() == Place.TABLES ? "live" : page.place().id();
+                assertThat(((ToggleButton) view.lookup("#tab-" + tab)).isSelected())
+                        .as(page.id())
+                        .isTrue();
+                assertThat(((ToggleButton) view.lookup("#section-" + page.id())).isSelected())
+                        .as(page.id())
+                        .isTrue();
+            }
+            assertThat(place("#tab-configuration")).isEqualTo(last);
+        }
+
+        Region bar = (Region) view.lookup(".top-bar");
+        assertThat(FxStage.onFx(() -> bar.prefWidth(-1))).isLessThanOrEqualTo(1280);
+        assertThat(isShown("#console-line")).isTrue();
+        press("#console-toggle");
+        assertThat(isShown("#console-line")).isFalse();
+    }
+
+    @Test
+    void aPlanIsShownOnEveryTab() {
+        open(1280, 720, Locale.ENGLISH, new SampleRemote(ConnectionLabel.NONE).offering(port));
+        press("#tab-configuration");
+        assertThat(isShown("#side-column")).isFalse();
+
+        act(this::stageMaintenance);
+
+        assertThat(isShown("#operation-apply")).isTrue();
+    }
+
+    @Test
+    void aTabWithoutPagesIsHidden() {
+        open(1280, 720, Locale.ENGLISH, new SampleRemote(ConnectionLabel.NONE).offering(port));
+        press("#tab-data");
+
+        act(() -> window.watch(SampleSimulation.at(SampleDeployment.END)));
+
+        assertThat(Stream.of("#tab-data", "#tab-configuration", "#console-toggle"))
+                .noneMatch(this::isShown);
+        assertThat(isShown(".headline")).isTrue();
+    }
+
+    @Test
+    void theMenuOfAHostHasAllItsFaults() {
+        SampleDeployment lab = new SampleDeployment(SampleDeployment.START);
+        open(1280, 720, Locale.ENGLISH, lab);
+        FaultItems items =
+                new FaultItems(new LabControl(window.moment(), Runnable::run, (fault, reason) -> {}), Locale.ENGLISH);
+
+        FxStage.onFx(() -> items.ofHost("host02").forEach(MenuItem::fire));
+
+        assertThat(lab.injected())
+                .startsWith(new Fault.KillHost("host02"), new Fault.Partition(List.of("host02")))
+                .containsAll(FaultLines.usual("host02", true).stream()
+                        .filter(fault -> fault.isPossibleIn(lab.kind()))
+                        .toList());
+    }
+}

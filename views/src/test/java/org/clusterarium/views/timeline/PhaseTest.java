@@ -1,0 +1,96 @@
+package org.clusterarium.views.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.timeline.Phase.Kind;
+import org.junit.jupiter.api.Test;
+
+class PhaseTest {
+    private static final long HOUR = 3_600_000_000L;
+
+    private final Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
+
+    @Test
+    void aFailoverHasItsPhasesAtTheTimesOfItsEvents() {
+        List<Phase> phases = Phase.of(failover, SampleDeployment.COVERED);
+
+        assertThat(phases)
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.OFF, Kind.SUSPECTED, Kind.WAITING, Kind.ELECTION, Kind.PROMOTED);
+        assertThat(phases)
+                .extracting(Phase::fromMicros)
+                .containsSubsequence(
+                        SampleDeployment.KILL,
+                        SampleDeployment.FIRST_PFAIL,
+                        SampleDeployment.FAIL,
+                        SampleDeployment.PROMOTION);
+        assertThat(Phase.of(failover, SampleDeployment.KILL - 1))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.CALM);
+    }
+
+    @Test
+    void theFirstSentinelBeginsEachPhase() {
+        List<String> events = List.of(
+                "+sdown",
+                "+odown",
+                "+sdown",
+                "+try-failover",
+                "+odown",
+                "+elected-leader",
+                "+switch-master",
+                "+sdown",
+                "-sdown");
+        List<StoryStep> steps = IntStream.range(0, events.size())
+                .mapToObj(i -> said(events.get(i), i + 1))
+                .toList();
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .containsExactly(
+                        new Phase(Kind.HEALTHY, 0, 1),
+                        new Phase(Kind.SUSPECTED, 1, 2),
+                        new Phase(Kind.FAILED, 2, 4),
+                        new Phase(Kind.ELECTION, 4, 6),
+                        new Phase(Kind.PROMOTION, 6, 7),
+                        new Phase(Kind.PROMOTED, 7, 9),
+                        new Phase(Kind.ANSWERS, 9, 20));
+    }
+
+    private static StoryStep said(String event, long micros) {
+        return new StoryStep(
+                StoryKind.SENTINEL_EVENT,
+                micros,
+                micros,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(SentinelNews.of(event, "")),
+                Optional.empty(),
+                0,
+                0,
+                0,
+                0);
+    }
+
+    @Test
+    void anIncidentIsAsReadableAfterAnHourAsAfterAMinute() {
+        PhaseScale soon = PhaseScale.of(Phase.of(failover, SampleDeployment.END + HOUR / 60), phase -> 60, 800);
+        PhaseScale late = PhaseScale.of(Phase.of(failover, SampleDeployment.END + HOUR), phase -> 60, 800);
+
+        assertThat(late.edges()).isEqualTo(soon.edges());
+        for (int i = 0; i < late.phases().size(); i++) {
+            Phase phase = late.phases().get(i);
+            long middle = phase.fromMicros() + phase.micros() / 2;
+            assertThat(late.width(i)).isGreaterThanOrEqualTo(60);
+            assertThat(late.time(late.x(middle))).isEqualTo(middle);
+        }
+    }
+}
