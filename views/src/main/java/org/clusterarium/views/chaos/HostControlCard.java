@@ -97,7 +97,7 @@ final class HostControlCard extends VBox {
         boolean killed = host.state() == ProcessState.KILLED;
         pseudoClassStateChanged(KILLED, killed);
         boolean isWorrying = host.state() == ProcessState.PAUSED || host.isCutOff();
-        Pill.setTone(state, killed ? Tone.DANGER : isWorrying ? Tone.WARN : Tone.OK);
+        Pill.setTone(state, killed ? Tone.DANGER : isWorrying ? Tone.WARN : Tone.MUTED);
         if (host.isCutOff() && !killed) {
             state.setText(messages.get("state.cutOff"));
         }
@@ -110,8 +110,7 @@ final class HostControlCard extends VBox {
         otherPower.setText(messages.get(boot ? "host.kill" : "host.boot"));
         power.setId((boot ? "boot-" : "kill-") + host.name());
         power.setAccessibleText(words.of(host.power()));
-        power.getStyleClass().removeAll("power-kill", "power-boot");
-        power.getStyleClass().add(boot ? "power-boot" : "power-kill");
+
         power.setDisable(obstacle.isPresent() || (!host.canKill() && !host.canBoot()));
         String help = messages.get(boot ? "host.boot.help" : "host.kill.help");
         Reasons.explain(powerBox, power, obstacle.orElse(help));

@@ -35,8 +35,11 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** How the deployment is: shape, word and colour, and the reason in one sentence. The menu of the state announces work. */
 final class AnswerView extends HBox {
     private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
-    /** The size of {@code .page-answer} in the style sheet. */
+    private static final PseudoClass VERY_LONG = PseudoClass.getPseudoClass("very-long");
+    /** The sizes of {@code .page-answer} in the style sheet. */
     private static final double ANSWER_EM = 1.85;
+
+    private static final double LONG_ANSWER_EM = 1.35;
 
     private static final List<Long> WORK_MINUTES = List.of(15L, 60L, 240L);
 
@@ -117,12 +120,14 @@ final class AnswerView extends HBox {
         });
     }
 
-    /** A sentence that is too long for its line gets two lines of smaller type in the same room. */
+    /** A sentence that is too long for its line gets smaller type, and then two lines in the same room. */
     private void fit() {
         Text measured = new Text(answer.getText());
         measured.setFont(Typeface.of(FontWeight.BOLD, ANSWER_EM * window.em()));
         double room = line.getWidth() - state.getWidth() - window.em();
-        answer.pseudoClassStateChanged(LONG, measured.getLayoutBounds().getWidth() > room);
+        double needed = measured.getLayoutBounds().getWidth();
+        answer.pseudoClassStateChanged(LONG, needed > room);
+        answer.pseudoClassStateChanged(VERY_LONG, needed * LONG_ANSWER_EM / ANSWER_EM > room);
     }
 
     /** The time at which work ends is that of the moment in which the menu is opened. */

@@ -175,13 +175,16 @@ final class DeploymentView extends StackPane {
         return switch (name) {
             case "console" -> drawer;
             case "slotmap", "slots", "keys", "bytes", "traffic" -> picture.slotCanvas();
-            default -> shown();
+            default -> isLive() ? picture.shown() : tab().body();
         };
     }
 
-    /** The main part of the tab. */
-    Node shown() {
-        return isLive() ? picture.shown() : tab().body();
+    /** Where a user begins to read the tab. */
+    Node start() {
+        if (!isLive()) {
+            return tab().body();
+        }
+        return headline.isVisible() ? headline : picture.shown();
     }
 
     /** Whether it shows the present of real servers, without moving messages or slots. */

@@ -24,7 +24,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
  */
 final class SideColumn extends VBox {
     /** Of the height: the story stays in sight while an operation runs. */
-    private static final double STRIP_SHARE = 0.55;
+    private static final double STRIP_SHARE = 0.45;
 
     private final WindowViewModel window;
     private final Navigation navigation;

@@ -310,7 +310,7 @@ final class WindowContent extends StackPane {
         public void select(Place tab) {
             leaveFleet();
             window.navigation().tab().set(tab);
-            focus.follow(() -> deployment().shown());
+            focus.follow(() -> deployment().start());
         }
 
         private void leaveFleet() {

@@ -37,6 +37,7 @@ import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,11 @@ class LiveTabTest {
     private WindowViewModel window;
     private WindowView view;
     private Stage stage;
+
+    @BeforeEach
+    void noServerAnswersQuestions() {
+        port.refuseInvestigations();
+    }
 
     private void open(int width, int height, Locale language, Deployment shown) {
         window = new WindowViewModel(
