@@ -16,6 +16,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
+import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
@@ -125,7 +126,9 @@ public final class DoctorView extends VBox {
         }
         section(parts, "silent", report.silent());
         section(parts, "left.title", report.left());
-        parts.add(new AreasView(report.areas()));
+        parts.add(new AreasView(report.areas().stream()
+                .filter(area -> area.condition().tone != Tone.OK)
+                .toList()));
         return parts;
     }
 
@@ -155,7 +158,7 @@ public final class DoctorView extends VBox {
         return Parts.paragraph(text, "muted", "small");
     }
 
-    /** Every area that a check looks at, with its condition. */
+    /** Areas that are not well or were not examined. The headline tells that the rest is well. */
     private static final class AreasView extends GridPane {
         AreasView(List<DoctorReport.AreaLine> areas) {
             setId("doctor-areas");

@@ -43,12 +43,15 @@ final class LivePages {
                 model.report().subscribe(story::show),
                 window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
                 panel::dispose);
-        return new Content(Parts.column("state-column", faults, story), elapsed -> {}, updates::unsubscribe);
+        return new Content(
+                DeploymentPages.scrolling(Parts.column("state-column", faults, story)),
+                elapsed -> {},
+                updates::unsubscribe);
     }
 
     static Content state(Context of) {
         StateColumn view = new StateColumn(of);
-        return new Content(view, view::pulse, view::dispose);
+        return new Content(DeploymentPages.scrolling(view), view::pulse, view::dispose);
     }
 
     static Content whatIf(Context of) {
@@ -69,7 +72,7 @@ final class LivePages {
                 of.texts(ExperimentView.class, "Lesson"),
                 of.window().files(FileAction.OPEN_EXPERIMENT).get(),
                 of.window().files(FileAction.SAVE_EXPERIMENT).get());
-        return new Content(view, elapsed -> {}, view::dispose);
+        return new Content(DeploymentPages.scrolling(view), elapsed -> {}, view::dispose);
     }
 
     static Content futures(Context of) {

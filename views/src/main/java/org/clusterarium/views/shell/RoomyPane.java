@@ -12,7 +12,7 @@ final class RoomyPane extends StackPane {
     /** Of the page. */
     private static final double HEIGHT_EM = 50;
 
-    private static final double WIDTH_EM = 72;
+    private static final double WIDTH_EM = 62;
 
     private final WindowViewModel window;
     private final Region page;

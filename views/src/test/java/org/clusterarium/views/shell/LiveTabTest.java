@@ -265,7 +265,7 @@ class LiveTabTest {
 
     @Test
     void aPlanIsShownOnEveryTab() {
-        open(1280, 720, Locale.ENGLISH, new SampleRemote(ConnectionLabel.NONE).offering(port));
+        openLab(1280, 720);
         press("#tab-configuration");
         assertThat(isShown("#side-column")).isFalse();
 

@@ -23,8 +23,8 @@ class MessagesTest {
     void englishStaysEnglishOnAChineseSystem() {
         Locale.setDefault(Locale.SIMPLIFIED_CHINESE);
 
-        assertThat(live(Locale.ENGLISH)).isEqualTo("Live");
-        assertThat(live(Locale.US)).isEqualTo("Live");
+        assertThat(live(Locale.ENGLISH)).isEqualTo("Back to live");
+        assertThat(live(Locale.US)).isEqualTo("Back to live");
     }
 
     @Test
@@ -40,6 +40,6 @@ class MessagesTest {
     void aLanguageWithoutTextsOfItsOwnGetsEnglishWhateverTheSystemSpeaks() {
         Locale.setDefault(Locale.SIMPLIFIED_CHINESE);
 
-        assertThat(live(Locale.GERMAN)).isEqualTo("Live");
+        assertThat(live(Locale.GERMAN)).isEqualTo("Back to live");
     }
 }
