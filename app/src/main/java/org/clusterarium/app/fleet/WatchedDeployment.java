@@ -25,7 +25,6 @@ import org.clusterarium.model.history.History;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
 import org.jspecify.annotations.Nullable;
@@ -201,7 +200,7 @@ final class WatchedDeployment {
                 .operations()
                 .flatMap(Operations::current)
                 .map(OperationProgress::state)
-                .filter(state -> state.phase() != OperationPhase.DONE && state.phase() != OperationPhase.CANCELLED);
+                .filter(OperationState::isUnderWay);
     }
 
     /** Whether a close look has ended since the last call. */

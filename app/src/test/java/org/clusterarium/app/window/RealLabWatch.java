@@ -57,7 +57,7 @@ final class RealLabWatch implements AutoCloseable {
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(lens.look(MemberViews.withoutRemoved(answers)), told())),
                 RealLab::nowMicros,
-                () -> new Surroundings(List.of(), Map.of(), probe.report()));
+                () -> new Surroundings(List.of(), Map.of(), List.of(), false, probe.report()));
         session.watchedBy(this::told);
         WriteCheck check = new WriteCheck(probe::verify);
         session.onSnapshot(snapshot -> check.consider(snapshot, lab.timeline()));

@@ -2,6 +2,7 @@ package org.clusterarium.model.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
@@ -13,8 +14,14 @@ import org.clusterarium.model.topology.HashSlot;
  * @param figure what is missing: slots without a master that answers, slots of several masters, masters that take writes though there should be fewer, writes
  *     that were lost, microseconds of the present outage; 0 if
  *     all is well
+ * @param isPartial whether only some writes fail; the figure then tells of the oldest outage, and otherwise how long no slot has taken a write
  */
-public record Light(Question question, Answer answer, long figure) {
+public record Light(Question question, Answer answer, long figure, boolean isPartial) {
+    /** An answer about the whole deployment. */
+    public Light(Question question, Answer answer, long figure) {
+        this(question, answer, figure, false);
+    }
+
     public enum Question {
         /** Whether every slot is served, or every group of servers has a master. */
         SERVED,
@@ -76,14 +83,9 @@ public record Light(Question question, Answer answer, long figure) {
 
     private static void addWrites(DeploymentSnapshot snapshot, long nowMicros, List<Light> lights) {
         ProbeReport probe = snapshot.probe();
-        long outage = probe.outages().stream()
-                .filter(one -> one.toMicros().isEmpty())
-                .mapToLong(one -> Math.max(0, nowMicros - one.fromMicros()))
-                .max()
-                .orElse(-1);
         // what an earlier check found says nothing while slots are away again, or while a master that was replaced
         // still takes writes
-        boolean isWhole = outage < 0
+        boolean isWhole = !probe.isDown()
                 && Completeness.isServed(snapshot)
                 && lights.stream().allMatch(light -> light.answer() == Answer.YES);
         boolean isKnown = isWhole && probe.lost().isPresent();
@@ -91,6 +93,18 @@ public record Light(Question question, Answer answer, long figure) {
         if (isKnown || !isWhole || !probe.outages().isEmpty()) {
             lights.add(new Light(Question.WRITES_KEPT, isKnown ? Answer.of(lost == 0) : Answer.UNKNOWN, lost));
         }
-        lights.add(new Light(Question.TAKES_WRITES, Answer.of(outage < 0), Math.max(0, outage)));
+        lights.add(takesWrites(probe, nowMicros));
+    }
+
+    private static Light takesWrites(ProbeReport probe, long nowMicros) {
+        List<ProbeReport.Outage> open =
+                probe.outages().stream().filter(one -> one.toMicros().isEmpty()).toList();
+        if (open.isEmpty()) {
+            return new Light(Question.TAKES_WRITES, Answer.YES, 0);
+        }
+        boolean isPartial = open.stream().mapToInt(one -> one.slots().size()).sum() < HashSlot.COUNT;
+        LongStream starts = open.stream().mapToLong(ProbeReport.Outage::fromMicros);
+        long sinceMicros = (isPartial ? starts.min() : starts.max()).orElseThrow();
+        return new Light(Question.TAKES_WRITES, Answer.NO, Math.max(0, nowMicros - sinceMicros), isPartial);
     }
 }

@@ -104,7 +104,12 @@ public record DeploymentSnapshot(
             }
             all.replaceAll(host -> one.answers() && host.state() == ProcessState.KILLED && host.has(one.address())
                     ? new HostStatus(
-                            host.host(), ProcessState.RUNNING, host.sinceMicros(), host.nodes(), host.listeners())
+                            host.host(),
+                            ProcessState.RUNNING,
+                            host.sinceMicros(),
+                            host.nodes(),
+                            host.listeners(),
+                            host.names())
                     : host);
         }
         return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);

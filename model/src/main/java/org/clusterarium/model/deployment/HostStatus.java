@@ -1,6 +1,9 @@
 package org.clusterarium.model.deployment;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.Host;
@@ -14,21 +17,24 @@ import org.clusterarium.model.topology.NodeId;
  * @param sinceMicros when that state began
  * @param nodes in port order
  * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
+ * @param names of its servers and Sentinels, as {@link LabNames} gives them; empty for real servers and their simulated copies
  */
 public record HostStatus(
         Host host,
         ProcessState state,
         long sinceMicros,
         List<NodeId> nodes,
-        @RecordCodec.Added Optional<List<NodeAddress>> listeners) {
+        @RecordCodec.Added Optional<List<NodeAddress>> listeners,
+        @RecordCodec.Added Optional<Map<NodeId, String>> names) {
     public HostStatus {
         nodes = List.copyOf(nodes);
         listeners = listeners.map(List::copyOf);
+        names = names.map(given -> Collections.unmodifiableMap(new LinkedHashMap<>(given)));
     }
 
     /** A host that has its IP address for itself. */
     public HostStatus(Host host, ProcessState state, long sinceMicros, List<NodeId> nodes) {
-        this(host, state, sinceMicros, nodes, Optional.empty());
+        this(host, state, sinceMicros, nodes, Optional.empty(), Optional.empty());
     }
 
     /** Whether the server or Sentinel at this address runs on this host. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Port to a deployment whose hosts are ours to break: an embedded or a simulated lab. */
@@ -22,12 +23,38 @@ public interface Lab {
     /**
      * Starts a further node, empty and in no cluster yet. Safe to call from any thread; never blocks.
      *
-     * @param host by name
+     * @param host by name; {@link #nextHost} adds a host
      * @return where clients reach it; fails with {@link IllegalArgumentException} for an unknown host and with
      *     {@link IllegalStateException} when no node can be started there
      */
     default CompletionStage<NodeAddress> startNode(String host) {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further nodes"));
+    }
+
+    /** As {@link #startNode}, for a Sentinel that watches nothing yet. Only a lab with Sentinels starts one. */
+    default CompletionStage<NodeAddress> startSentinel(String host) {
+        return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further Sentinels"));
+    }
+
+    /**
+     * Ends a server or Sentinel for good: no boot or repair starts it again. A host that was added goes with its last node. Safe to call from any thread; never
+     * blocks.
+     *
+     * @return fails with {@link IllegalArgumentException} if the lab has no node there
+     */
+    default CompletionStage<Void> removeNode(NodeAddress node) {
+        return CompletableFuture.failedFuture(new IllegalStateException("This lab removes no nodes"));
+    }
+
+    /** The name of the host that a lab with these hosts adds next. */
+    static String nextHost(List<Host> hosts) {
+        List<String> taken = hosts.stream().map(Host::name).toList();
+        for (int number = 1; ; number++) {
+            String name = (number < 10 ? "host0" : "host") + number;
+            if (!taken.contains(name)) {
+                return name;
+            }
+        }
     }
 
     /** The number that decides all random choices of a simulation; empty for a lab on real sockets. */

@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
@@ -32,6 +34,11 @@ public final class ReplicationAssembler {
 
     /** Gives every server the view of all of them. Answers of cluster nodes are left as they are. */
     public List<NodeObservation> look(List<NodeObservation> answers) {
+        return look(answers, List.of());
+    }
+
+    /** The same without the servers that a lab has removed: they would count as dead. */
+    public List<NodeObservation> look(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> own = answers.stream()
                 .filter(answer -> !answer.shape().has(Capability.BUS))
                 .toList();
@@ -42,10 +49,12 @@ public final class ReplicationAssembler {
         own.forEach(answer -> answer.view().nodes().forEach(this::rememberHearsay));
         own.forEach(answer -> answer.self().ifPresent(this::remember));
         remembered.keySet().removeIf(aliases::containsKey);
+        removed.forEach(address -> remembered.remove(AddressId.of(address)));
         List<NodeObservation> seen = new ArrayList<>();
         for (NodeObservation answer : own) {
             answer.id()
                     .filter(id -> !aliases.containsKey(id))
+                    .filter(id -> removed.isEmpty() || remembered.containsKey(id))
                     .ifPresent(id -> seen.add(answer.withView(answer.view().with(nodesAround(id)))));
         }
         return seen;

@@ -219,7 +219,13 @@ public final class SnapshotAssembler {
                 byHost.computeIfAbsent(host, unseen -> new ArrayList<>()).add(node.id());
             }
             List<HostStatus> statuses = new ArrayList<>();
-            byHost.forEach((host, nodes) -> statuses.add(status(host, nodes, around, since(host, before, timeMicros))));
+            Map<Host, Map<NodeId, String>> names = LabNaming.next(before, topology, around);
+            byHost.forEach((host, nodes) -> {
+                HostStatus now = status(
+                        host, nodes, Optional.ofNullable(names.get(host)), around, since(host, before, timeMicros));
+                // thousands of snapshots are kept, and hosts seldom change
+                statuses.add(before.stream().filter(now::equals).findFirst().orElse(now));
+            });
             return statuses;
         }
 
@@ -235,23 +241,30 @@ public final class SnapshotAssembler {
                     .orElse(timeMicros);
         }
 
-        private static HostStatus status(Host host, List<NodeId> nodes, Surroundings around, long firstSeenMicros) {
-            List<LabNode> processes = nodes.stream()
+        private static HostStatus status(
+                Host host,
+                List<NodeId> nodes,
+                Optional<Map<NodeId, String>> names,
+                Surroundings around,
+                long firstSeenMicros) {
+            List<LabNode> members = nodes.stream()
                     .map(around.processes()::get)
                     .filter(Objects::nonNull)
                     .toList();
+            // a host may have nothing but a Sentinel, or a node that has not joined yet
+            List<LabNode> processes = members.isEmpty() ? around.processesOn(host) : members;
             Optional<List<NodeAddress>> listeners =
                     around.sharesAddress() && around.hosts().contains(host)
                             ? Optional.of(around.addressesOn(host))
                             : Optional.empty();
             if (processes.isEmpty()) {
-                return new HostStatus(host, ProcessState.UNKNOWN, firstSeenMicros, nodes, listeners);
+                return new HostStatus(host, ProcessState.UNKNOWN, firstSeenMicros, nodes, listeners, names);
             }
             ProcessState first = processes.get(0).state();
             boolean same = processes.stream().allMatch(process -> process.state() == first);
             long since =
                     processes.stream().mapToLong(LabNode::sinceMicros).max().orElse(firstSeenMicros);
-            return new HostStatus(host, same ? first : ProcessState.RUNNING, since, nodes, listeners);
+            return new HostStatus(host, same ? first : ProcessState.RUNNING, since, nodes, listeners, names);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Host;
@@ -15,21 +16,27 @@ import org.clusterarium.model.topology.NodeId;
  *
  * @param hosts the machines of a lab, in order; empty for remote clusters, whose hosts follow from their addresses
  * @param processes every node a lab has started
+ * @param sentinels those of the processes that are Sentinels, in the order in which they were added
+ * @param isNamed whether the nodes get {@link LabNames}; copies of real servers keep their addresses
  * @param probe what the probe workload saw
  */
-public record Surroundings(List<Host> hosts, Map<NodeId, LabNode> processes, ProbeReport probe) {
-    public static final Surroundings REMOTE = new Surroundings(List.of(), Map.of(), ProbeReport.NONE);
+public record Surroundings(
+        List<Host> hosts, Map<NodeId, LabNode> processes, List<NodeId> sentinels, boolean isNamed, ProbeReport probe) {
+    public static final Surroundings REMOTE = new Surroundings(List.of(), Map.of(), List.of(), false, ProbeReport.NONE);
 
     public Surroundings {
         hosts = List.copyOf(hosts);
         processes = Collections.unmodifiableMap(new LinkedHashMap<>(processes));
+        sentinels = List.copyOf(sentinels);
     }
 
     /** Of a lab with these servers and Sentinels. */
-    public static Surroundings ofLab(List<Host> hosts, List<LabNode> processes, ProbeReport probe) {
+    public static Surroundings ofLab(
+            List<Host> hosts, List<LabNode> servers, List<LabNode> sentinels, boolean isNamed, ProbeReport probe) {
         Map<NodeId, LabNode> byId = new LinkedHashMap<>();
-        processes.forEach(process -> byId.put(process.id(), process));
-        return new Surroundings(hosts, byId, probe);
+        servers.forEach(process -> byId.put(process.id(), process));
+        sentinels.forEach(process -> byId.put(process.id(), process));
+        return new Surroundings(hosts, byId, sentinels.stream().map(LabNode::id).toList(), isNamed, probe);
     }
 
     /** Whether the hosts of a lab differ by their ports only, as on macOS. */
@@ -39,9 +46,13 @@ public record Surroundings(List<Host> hosts, Map<NodeId, LabNode> processes, Pro
 
     /** The addresses of the servers and Sentinels of a host. */
     List<NodeAddress> addressesOn(Host host) {
+        return processesOn(host).stream().map(LabNode::address).toList();
+    }
+
+    /** The servers and Sentinels of a host. */
+    List<LabNode> processesOn(Host host) {
         return processes.values().stream()
                 .filter(process -> process.host().equals(host))
-                .map(LabNode::address)
                 .toList();
     }
 }

@@ -7,12 +7,27 @@ import java.util.Comparator;
  * How hard an operation may drive the servers.
  *
  * @param keysPerSecond most keys moved per second, of all moves together; 0 for no limit
+ * @param slotsPerSecond most slots moved per second, so that people can watch; 0 for no limit. Journals do not keep it
  */
-public record OperationPace(long keysPerSecond) {
+public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     public static final OperationPace FULL = new OperationPace(0);
+
+    /** For labs: a third of the slots of one of three masters moves in ten seconds. */
+    public static final OperationPace CLASSROOM = new OperationPace(0, 180);
+
+    /** So often the slot map changes while slots are limited. */
+    private static final int STEPS_PER_SECOND = 5;
+
+    /** Without a limit of slots. */
+    public OperationPace(long keysPerSecond) {
+        this(keysPerSecond, 0);
+    }
 
     /** @throws IllegalArgumentException below 0 */
     public OperationPace {
+        if (slotsPerSecond < 0) {
+            throw new IllegalArgumentException("A pace is 0 (no limit) or more slots per second: " + slotsPerSecond);
+        }
         if (keysPerSecond < 0) {
             throw new IllegalArgumentException("A pace is 0 (no limit) or more keys per second: " + keysPerSecond);
         }
@@ -38,6 +53,17 @@ public record OperationPace(long keysPerSecond) {
         return wanted;
     }
 
+    /** How many slots one step should move, at least 1 and at most as many as it could. */
+    public int slotsPerStep(int possible) {
+        return slotsPerSecond == 0 ? possible : Math.clamp(slotsPerSecond / STEPS_PER_SECOND, 1, possible);
+    }
+
+    /** The least time that so many slots take, in milliseconds. */
+    public long millisFor(int slots) {
+        return slotsPerSecond == 0 ? 0 : slots * 1_000L / slotsPerSecond;
+    }
+
+    /** Whether keys are limited. */
     public boolean isLimited() {
         return keysPerSecond > 0;
     }

@@ -209,6 +209,12 @@ public final class OperationState {
         return untouched ? OperationPhase.READY : OperationPhase.RUNNING;
     }
 
+    /** Whether it changes the servers, or will go on to. One that has failed does not: it is no maintenance, and another plan may take its place. */
+    public boolean isUnderWay() {
+        OperationPhase phase = phase();
+        return phase != OperationPhase.DONE && phase != OperationPhase.CANCELLED && phase != OperationPhase.FAILED;
+    }
+
     /** The steps that may begin now, in order, each of which leaves room for the next. */
     public List<OperationStep> ready(MoveConcurrency concurrency) {
         if (request != Request.RUN || statuses.contains(StepStatus.FAILED)) {

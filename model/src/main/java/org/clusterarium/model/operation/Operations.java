@@ -80,7 +80,8 @@ public interface Operations {
 
     /**
      * Begins to carry out a plan; the stage ends when it has begun. Fails, and changes nothing, while another operation is under way
-     * or was left unfinished, when the mode permits no changes, and when the plan does not fit the cluster any more.
+     * or was left unfinished, when the mode permits no changes, and when the plan does not fit the cluster any more. An operation that has failed is
+     * cancelled first.
      */
     CompletionStage<OperationProgress> start(Plan plan, OperationPace pace);
 

@@ -24,11 +24,11 @@ public final class MaintenancePlanner {
     private final String version;
     private ClusterPicture now;
 
-    private MaintenancePlanner(ClusterPicture picture, String version) {
+    private MaintenancePlanner(ClusterPicture picture, String version, PlanKind kind) {
         this.picture = picture;
         this.version = version;
         this.now = picture;
-        plan = PlanBuilder.of(PlanKind.MAINTENANCE, picture);
+        plan = PlanBuilder.of(kind, picture);
     }
 
     /**
@@ -77,6 +77,19 @@ public final class MaintenancePlanner {
         return planner.end(failBack);
     }
 
+    /**
+     * These replicas become masters again, one after the other, by orderly failovers.
+     *
+     * @param heirs at most one of each shard; those that are no replicas any more are left out
+     */
+    public static Plan failBack(ClusterPicture picture, List<NodeId> heirs) {
+        MaintenancePlanner planner = new MaintenancePlanner(picture, "", PlanKind.FAILOVER);
+        for (NodeId heir : heirs) {
+            picture.member(heir).masterId().ifPresent(master -> planner.failOver(master, heir));
+        }
+        return planner.end(false);
+    }
+
     private boolean isToUpgrade(String running) {
         return version.isEmpty() || running.isEmpty() || !ReportedVersion.is(running, version);
     }
@@ -88,7 +101,7 @@ public final class MaintenancePlanner {
                 throw new RefusedException(PlanObstacle.ALREADY_DOWN, node.id());
             }
         }
-        return new MaintenancePlanner(picture, version);
+        return new MaintenancePlanner(picture, version, PlanKind.MAINTENANCE);
     }
 
     private Plan end(boolean failBack) {

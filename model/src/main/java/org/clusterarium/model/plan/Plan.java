@@ -113,6 +113,15 @@ public record Plan(
         return moves().stream().map(SlotMove::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
+    /** The Sentinels that leave the deployment by this plan. */
+    public List<NodeAddress> leavingSentinels() {
+        return steps.stream()
+                .filter(step -> kind == PlanKind.REMOVE_NODE && step instanceof SentinelStep.Remove)
+                .map(step -> ((SentinelStep.Remove) step).sentinel())
+                .distinct()
+                .toList();
+    }
+
     /** Without steps, if all that they do is to move slots and these have arrived: by this plan, or by another hand. */
     public Plan unlessArrived(ClusterTopology now) {
         boolean movesOnly = steps.stream()

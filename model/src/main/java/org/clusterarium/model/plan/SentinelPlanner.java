@@ -22,8 +22,12 @@ public final class SentinelPlanner {
     private final PlanBuilder plan;
 
     private SentinelPlanner(ClusterPicture picture) {
+        this(picture, PlanKind.SENTINEL);
+    }
+
+    private SentinelPlanner(ClusterPicture picture, PlanKind kind) {
         this.reports = picture.watching().reports();
-        this.plan = PlanBuilder.of(PlanKind.SENTINEL, picture);
+        this.plan = PlanBuilder.of(kind, picture);
         if (reports.answering().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SENTINEL);
         }
@@ -36,7 +40,11 @@ public final class SentinelPlanner {
      */
     public static Plan forgetDead(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
-        List<SentinelReports.Opinion> opinions = planner.opinions(name);
+        planner.reset(name, planner.opinions(name));
+        return planner.plan.build();
+    }
+
+    private void reset(String name, List<SentinelReports.Opinion> opinions) {
         for (SentinelReports.Opinion one : opinions) {
             boolean isCalm = one.master().instance().state() == DownState.UP
                     && one.master().failoverState().isEmpty();
@@ -45,8 +53,49 @@ public final class SentinelPlanner {
             }
         }
         for (SentinelReports.Opinion one : opinions) {
-            planner.plan.add(new SentinelStep.Reset(
+            plan.add(new SentinelStep.Reset(
                     name, one.sentinel().address(), opinions.size() - 1, usableReplicas(one.master())));
+        }
+    }
+
+    /** A new Sentinel watches every master, with the settings of the others. They find it by its hello messages. */
+    public static Plan add(ClusterPicture picture, NodeAddress sentinel) {
+        SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.ADD_NODE);
+        for (String name : planner.reports.masterNames()) {
+            planner.reports.leading(name).ifPresent(opinion -> planner.watch(opinion.master(), sentinel));
+        }
+        return planner.plan.build();
+    }
+
+    private void watch(MasterReport master, NodeAddress sentinel) {
+        NodeAddress server = master.instance().address().withoutBus();
+        plan.add(new SentinelStep.Monitor(
+                master.name(), server, master.settings().quorum(), sentinel));
+        master.settings().byOption().forEach((option, value) -> {
+            if (!option.equals(QUORUM)) {
+                plan.add(new SentinelStep.Set(master.name(), option, value, value, sentinel));
+            }
+        });
+    }
+
+    /**
+     * A Sentinel stops watching, and the others forget it. Otherwise it would still count for their majority.
+     *
+     * @throws RefusedException if fewer Sentinels than the quorum would be left, or as {@link #forgetDead}
+     */
+    public static Plan retire(ClusterPicture picture, SentinelReport leaving) {
+        SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.REMOVE_NODE);
+        for (MasterReport master : leaving.masters()) {
+            List<SentinelReports.Opinion> others = planner.opinions(master.name()).stream()
+                    .filter(one -> !one.sentinel().address().equals(leaving.address()))
+                    .toList();
+            int quorum = master.settings().quorum();
+            if (others.size() < quorum) {
+                throw new RefusedException(PlanObstacle.BAD_QUORUM, others.size(), quorum);
+            }
+            planner.plan.add(
+                    new SentinelStep.Remove(master.name(), master.instance().address(), quorum, leaving.address()));
+            planner.reset(master.name(), others);
         }
         return planner.plan.build();
     }

@@ -48,6 +48,31 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         }
     }
 
+    /** As {@link #latest}, from the first of several faults that came while a lab was still broken. */
+    public static Optional<FailoverStory> whole(Timeline timeline, long nowMicros) {
+        Optional<FailoverStory> last = latest(timeline, nowMicros);
+        return last.map(story -> {
+            long start = story.startMicros();
+            while (isBroken(timeline, start - 1)) {
+                OptionalLong earlier = lastFault(timeline.events(Long.MIN_VALUE, start));
+                // the timeline may have forgotten how the lab was before
+                if (earlier.isEmpty()
+                        || timeline.snapshotAt(earlier.getAsLong() - 1).nodes().isEmpty()) {
+                    break;
+                }
+                start = earlier.getAsLong();
+            }
+            return start == story.startMicros() ? story : since(timeline, start, nowMicros);
+        });
+    }
+
+    private static boolean isBroken(Timeline timeline, long micros) {
+        return timeline.snapshotAt(micros).nodes().values().stream()
+                        .anyMatch(
+                                node -> node.process() == ProcessState.KILLED || node.process() == ProcessState.PAUSED)
+                || !LastingFaults.at(timeline, micros).cutOff().isEmpty();
+    }
+
     /** The story that begins at a moment, with or without a fault: also that of a manual failover. */
     public static FailoverStory since(Timeline timeline, long startMicros, long nowMicros) {
         StoryBuilder teller = new StoryBuilder(timeline, startMicros);

@@ -1,6 +1,7 @@
 package org.clusterarium.model.trace;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -49,11 +50,14 @@ final class StoryBuilder {
     private final Set<NodeId> callingItDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
     private final SentinelStory sentinels;
+    private final Map<NodeId, NodeId> firstSuspecter = new HashMap<>();
+    private long lastFaultMicros;
     private int covered;
     private boolean hasReturned;
 
     StoryBuilder(Timeline timeline, long start) {
         this.start = start;
+        lastFaultMicros = start;
         before = timeline.snapshotAt(start - 1);
         sentinels = new SentinelStory(timeline);
         coveredBefore = before.health().coveredSlots().size();
@@ -103,6 +107,14 @@ final class StoryBuilder {
         Fault fault = event.fault();
         boolean breaks = fault.heals().isPresent();
         add(new StoryStepBuilder(breaks ? StoryKind.FAULT : StoryKind.REPAIR, event).fault(fault));
+        if (breaks) {
+            // a later fault has consequences of its own, even if they are the same
+            if (event.timeMicros() - lastFaultMicros > FailoverStory.ONE_BLOW_MICROS) {
+                told.removeIf(key -> !(key instanceof List<?> parts && parts.contains(StoryKind.NO_REPLICA)));
+                firstSuspecter.clear();
+            }
+            lastFaultMicros = event.timeMicros();
+        }
         boolean isKilled = fault instanceof Fault.OfProcesses process && process.change() == Fault.Change.KILL;
         if (breaks && fault instanceof Fault.OfNode ofNode) {
             hit(ofNode.node(), isKilled);
@@ -181,10 +193,27 @@ final class StoryBuilder {
                         event.suspected() ? StoryKind.PFAIL : StoryKind.PFAIL_CLEARED, event)
                 .subject(event.subject())
                 .actor(event.by());
-        boolean suspectedBefore = told.contains(List.of(StoryKind.PFAIL, event.subject()));
-        if (event.suspected() || (suspectedBefore && !told.contains(List.of(StoryKind.FAIL_AGREED, event.subject())))) {
+        boolean isUndecided = !told.contains(List.of(StoryKind.FAIL_AGREED, event.subject()));
+        NodeId first = firstSuspecter.get(event.subject());
+        if (!event.suspected()) {
+            if (first != null && isUndecided) {
+                addOnce(List.of(line.kind(), event.subject()), line);
+            }
+        } else if (first == null && counts(event.by())) {
+            firstSuspecter.put(event.subject(), event.by());
+            add(line);
+        } else if (isUndecided && counts(event.by()) && !event.by().equals(first)) {
+            // a second master shows how masters come to agree; more of them would fill the story
             addOnce(List.of(line.kind(), event.subject()), line);
         }
+    }
+
+    /** Suspicions of replicas lead to nothing: they are told only where no master is left. */
+    private boolean counts(NodeId observer) {
+        List<NodeId> masters = slotsOfMaster.keySet().stream()
+                .map(shard -> shards.getOrDefault(shard, Optional.empty()).orElse(shard))
+                .toList();
+        return masters.contains(observer) || masters.stream().allMatch(absent::isAway);
     }
 
     private void tellVerdict(Failed event) {

@@ -143,4 +143,15 @@ class LightTest {
                         new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0),
                         new Light(Question.TAKES_WRITES, Answer.NO, 600_000));
     }
+
+    @Test
+    void noWritesAreTakenSinceTheLastSlotHasStopped() {
+        Outage first = new Outage(new SlotRange(0, 5_460), 700_000, OptionalLong.empty());
+        Outage rest = new Outage(new SlotRange(5_461, 16_383), 9_200_000, OptionalLong.empty());
+
+        assertThat(Light.of(whole(new ProbeReport(10, 2, OptionalLong.empty(), List.of(first))), 10_000_000))
+                .contains(new Light(Question.TAKES_WRITES, Answer.NO, 9_300_000, true));
+        assertThat(Light.of(whole(new ProbeReport(10, 2, OptionalLong.empty(), List.of(first, rest))), 10_000_000))
+                .contains(new Light(Question.TAKES_WRITES, Answer.NO, 800_000, false));
+    }
 }

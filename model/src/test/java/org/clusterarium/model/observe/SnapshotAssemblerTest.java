@@ -285,6 +285,8 @@ class SnapshotAssemblerTest {
                         process(B, 1, 7000, ProcessState.RUNNING, 10),
                         process(C, 2, 7000, ProcessState.RUNNING, 10),
                         process(R, 1, 7001, ProcessState.RUNNING, 10)),
+                List.of(),
+                true,
                 ProbeReport.NONE);
     }
 

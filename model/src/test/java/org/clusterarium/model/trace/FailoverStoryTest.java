@@ -77,6 +77,17 @@ class FailoverStoryTest {
     }
 
     @Test
+    void onlyMastersAreToldAsSuspecters() {
+        timeline.append(new TraceEvent.Suspected(KILL + 9_400_000, M3, Sample.R3, true));
+
+        assertThat(story(Long.MAX_VALUE).steps())
+                .filteredOn(step -> step.kind() == PFAIL)
+                .extracting(step ->
+                        List.of(step.actor().orElseThrow(), step.subject().orElseThrow()))
+                .containsExactly(List.of(M1, M2), List.of(M3, M2), List.of(M3, R1));
+    }
+
+    @Test
     void eachThingIsToldOnceInOrderWithTimesSinceTheFault() {
         FailoverStory story = story(Long.MAX_VALUE);
         assertThat(story.steps())
@@ -84,6 +95,7 @@ class FailoverStoryTest {
                 .containsExactly(
                         FAULT,
                         SLOTS_LOST,
+                        PFAIL,
                         PFAIL,
                         PFAIL,
                         FAIL_AGREED,

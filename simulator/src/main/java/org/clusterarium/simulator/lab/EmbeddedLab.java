@@ -49,6 +49,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private final TempFolder folder;
     private final List<LabProcess> processes = new CopyOnWriteArrayList<>();
     private final List<LabProcess> sentinels = new CopyOnWriteArrayList<>();
+    private final List<NodeAddress> removed = new CopyOnWriteArrayList<>();
     private final LabNetwork network;
     private final LabProcess.Surroundings surroundings;
     private final ExecutorService faults = Executors.newSingleThreadExecutor(
@@ -63,23 +64,22 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
                 : new ClusterSetup(options, addresses.nodes(), transport);
         this.addresses = addresses;
         this.folder = folder;
-        hosts = addresses.hosts().stream().map(LabHost::new).toList();
+        hosts = new CopyOnWriteArrayList<>(
+                addresses.hosts().stream().map(LabHost::new).toList());
         network = new LabNetwork(hosts);
         surroundings = new LabProcess.Surroundings(timeline, bus, network, EmbeddedLab::currentMicros);
         for (Candidate node : addresses.nodes()) {
-            processes.add(process(host(node.host()), node.address()));
+            processes.add(process(host(node.host()), node.address(), false));
         }
         for (Candidate node : setup.sentinels()) {
-            NodeAddress address = node.address();
-            Path files = folder.folder(node.host() + "-" + address.port());
-            sentinels.add(
-                    new LabProcess(host(node.host()), address, files, setup.sentinel(address, files), surroundings));
+            sentinels.add(process(host(node.host()), node.address(), true));
         }
     }
 
-    private LabProcess process(LabHost host, NodeAddress address) throws IOException {
+    private LabProcess process(LabHost host, NodeAddress address, boolean isSentinel) throws IOException {
         Path files = folder.folder(host.name() + "-" + address.port());
-        return new LabProcess(host, address, files, setup.server(address, files), surroundings);
+        LabCore core = isSentinel ? setup.sentinel(address, files) : setup.server(address, files);
+        return new LabProcess(host, address, files, core, surroundings);
     }
 
     /**
@@ -147,7 +147,19 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     /** Hosts in the order of their numbers. */
     public List<Host> hosts() {
-        return hosts.stream().map(LabHost::describe).toList();
+        List<String> used =
+                everybody().stream().map(process -> process.host().name()).toList();
+        List<Host> all = hosts.stream().map(LabHost::describe).toList();
+        int first = addresses.hosts().size();
+        // an added host is there as long as it has a node
+        return Stream.concat(
+                        all.stream().limit(first), all.stream().skip(first).filter(host -> used.contains(host.name())))
+                .toList();
+    }
+
+    /** Where the servers and Sentinels were that {@link #removeNode} has ended. No later node gets such an address. */
+    public List<NodeAddress> removed() {
+        return List.copyOf(removed);
     }
 
     /** Nodes in the order of host and port, with the state of their processes. Cheap; from any thread. */
@@ -222,7 +234,25 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     @Override
     public CompletionStage<NodeAddress> startNode(String host) {
-        return inTurn(() -> startFurther(host));
+        return inTurn(() -> startFurther(host, false));
+    }
+
+    @Override
+    public CompletionStage<NodeAddress> startSentinel(String host) {
+        return inTurn(() -> startFurther(host, true));
+    }
+
+    @Override
+    public CompletionStage<Void> removeNode(NodeAddress node) {
+        return inTurn(() -> {
+            LabProcess process =
+                    process(one -> one.address().hostAndPort().equals(node.hostAndPort()), node.hostAndPort());
+            removed.add(process.address());
+            processes.remove(process);
+            sentinels.remove(process);
+            process.end();
+            return null;
+        });
     }
 
     @Override
@@ -240,18 +270,23 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         return isOurs ? Reach.DOWN : Reach.OUTSIDE;
     }
 
-    private NodeAddress startFurther(String name) throws IOException, NodeStartException {
+    private NodeAddress startFurther(String name, boolean isSentinel) throws IOException, NodeStartException {
+        if (name.equals(Lab.nextHost(hosts.stream().map(LabHost::describe).toList()))) {
+            String next = LabAddresses.next(hosts.stream().map(LabHost::address).toList());
+            hosts.add(new LabHost(
+                    new Host(name, addresses.isShared() ? hosts.getFirst().address() : next)));
+        }
         LabHost host = host(name);
-        NodeAddress address = further(host.address(), false);
-        LabProcess process = process(host, address);
+        NodeAddress address = further(host.address(), isSentinel);
+        LabProcess process = process(host, address, isSentinel);
         process.start();
         try {
-            process.identified(setup.identify(address));
+            process.identified(isSentinel ? setup.identifySentinel(address) : setup.identify(address));
         } catch (IOException failure) {
             process.kill();
             throw failure;
         }
-        processes.add(process);
+        (isSentinel ? sentinels : processes).add(process);
         return address;
     }
 
@@ -263,7 +298,9 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
                         .filter(address -> address.host().equals(ip))
                         .mapToInt(NodeAddress::port)
                         .max()
-                        .orElse(addresses.nodes().getFirst().address().port() - 1);
+                        .orElse(addresses.nodes().getFirst().address().port()
+                                + (isSentinel ? LabOptions.TO_SENTINEL : 0)
+                                - 1);
         return LabPorts.behind(
                 new NodeAddress(ip, last, 0),
                 !isSentinel,
@@ -368,9 +405,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         faults.shutdown();
         @Nullable IOException failure = null;
         for (LabProcess process : everybody()) {
-            if (process.state() != ProcessState.KILLED) {
-                process.kill();
-            }
+            process.end();
         }
         try {
             folder.close();

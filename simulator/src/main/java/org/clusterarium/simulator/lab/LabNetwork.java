@@ -36,8 +36,9 @@ final class LabNetwork {
 
     private record Connection(InetSocketAddress client, InetSocketAddress server) {}
 
+    /** @param hosts the lab's own list, which grows; safe from any thread */
     LabNetwork(List<LabHost> hosts) {
-        this.hosts = List.copyOf(hosts);
+        this.hosts = hosts;
     }
 
     /**

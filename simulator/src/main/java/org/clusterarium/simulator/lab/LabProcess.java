@@ -123,6 +123,13 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         }
     }
 
+    /** Kills it, unless it is dead already. */
+    synchronized void end() {
+        if (running != null) {
+            kill();
+        }
+    }
+
     /** The node ended by itself, e.g. by SHUTDOWN: the same to a watcher as a kill. */
     private synchronized void exited(EmbeddedNode node) {
         if (node.equals(running)) {

@@ -18,8 +18,13 @@ interface LabSetup {
         return List.of();
     }
 
-    /** A Sentinel at this address. */
+    /** A Sentinel at this address; those that are started later watch nothing yet. */
     default LabCore sentinel(NodeAddress address, Path folder) {
+        throw new IllegalStateException("This lab has no Sentinels");
+    }
+
+    /** The id of a running Sentinel. */
+    default NodeId identifySentinel(NodeAddress sentinel) throws IOException {
         throw new IllegalStateException("This lab has no Sentinels");
     }
 

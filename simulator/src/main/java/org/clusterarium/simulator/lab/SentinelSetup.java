@@ -40,8 +40,18 @@ final class SentinelSetup implements LabSetup {
 
     @Override
     public LabCore sentinel(NodeAddress address, Path folder) {
-        return transport.serving(
-                LabCore.ofSentinel(folder.resolve("sentinel.conf"), files.sentinel(address, place(address, folder))));
+        boolean isFirst = sentinels().stream().anyMatch(one -> one.address().equals(address));
+        String place = place(address, folder);
+        return transport.serving(LabCore.ofSentinel(
+                folder.resolve("sentinel.conf"),
+                isFirst ? files.sentinel(address, place) : SentinelFiles.common(address, place)));
+    }
+
+    @Override
+    public NodeId identifySentinel(NodeAddress sentinel) throws IOException {
+        try (OperatorConnection connection = new OperatorConnection(sentinel, transport)) {
+            return new NodeId(connection.call("SENTINEL", "MYID").exact());
+        }
     }
 
     private static String place(NodeAddress address, Path folder) {
@@ -61,9 +71,7 @@ final class SentinelSetup implements LabSetup {
         long deadline = System.nanoTime() + LIMIT_NANOS;
         for (Candidate sentinel : addresses.sentinels()) {
             try (OperatorConnection connection = new OperatorConnection(sentinel.address(), transport)) {
-                identified.accept(
-                        sentinel.address(),
-                        new NodeId(connection.call("SENTINEL", "MYID").exact()));
+                identified.accept(sentinel.address(), identifySentinel(sentinel.address()));
                 String seen = connection.call("INFO", "sentinel").exact();
                 while (!files.isComplete(seen)) {
                     if (System.nanoTime() > deadline) {

@@ -16,6 +16,14 @@ public sealed interface Happening {
     @WireName("Set")
     record Configured(String name, String value) implements Happening {}
 
+    /** A further Sentinel is started, which watches nothing yet. */
+    @WireName("StartSentinel")
+    record SentinelStarted(String host) implements Happening {}
+
+    /** A server or Sentinel is ended for good. */
+    @WireName("Remove")
+    record Removed(NodeAddress node) implements Happening {}
+
     /** A further node is started, empty. */
     @WireName("Start")
     record Started(String host) implements Happening {}

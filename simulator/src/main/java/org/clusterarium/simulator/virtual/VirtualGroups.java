@@ -1,5 +1,7 @@
 package org.clusterarium.simulator.virtual;
 
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.engine.CoreFactory;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
+import org.clusterarium.simulator.lab.SentinelFiles;
 import org.clusterarium.simulator.scenario.NodeConversation;
 import org.clusterarium.simulator.sentinel.SentinelCores;
 import org.clusterarium.simulator.twin.Happening;
@@ -31,6 +34,7 @@ final class VirtualGroups implements VirtualSetup {
     /** Addresses may change, ports do not. */
     private final Set<Integer> sentinelPorts;
 
+    private final Set<Integer> addedPorts = new HashSet<>();
     private int waitingFor;
 
     VirtualGroups(ServerGroups groups) {
@@ -68,7 +72,24 @@ final class VirtualGroups implements VirtualSetup {
 
     @Override
     public boolean isSentinel(NodeAddress address) {
-        return sentinelPorts.contains(address.port());
+        return sentinelPorts.contains(address.port()) || addedPorts.contains(address.port());
+    }
+
+    @Override
+    public int addSentinel(Set<Integer> taken) {
+        if (sentinelPorts.isEmpty()) {
+            return VirtualSetup.super.addSentinel(taken);
+        }
+        int port = Collections.max(sentinelPorts);
+        while (taken.contains(port)) {
+            port++;
+        }
+        addedPorts.add(port);
+        return port;
+    }
+
+    private String sentinelFile(NodeAddress address) {
+        return addedPorts.contains(address.port()) ? SentinelFiles.common(address, "") : groups.sentinel(address);
     }
 
     @Override
@@ -76,7 +97,7 @@ final class VirtualGroups implements VirtualSetup {
         return new SentinelCores((ip, port) -> {
             NodeAddress address = new NodeAddress(ip, port, 0);
             return isSentinel(address)
-                    ? new SentinelCores.First(ServerKind.SENTINEL, groups.sentinel(address))
+                    ? new SentinelCores.First(ServerKind.SENTINEL, sentinelFile(address))
                     : new SentinelCores.First(ServerKind.REDIS, groups.server(address));
         });
     }
@@ -127,7 +148,7 @@ final class VirtualGroups implements VirtualSetup {
             return Optional.of(AddressId.of(node.address()));
         }
         String file = Objects.requireNonNullElseGet(
-                node.disk().configFile(), () -> groups.sentinel(node.address().withoutBus()));
+                node.disk().configFile(), () -> sentinelFile(node.address().withoutBus()));
         Matcher id = OWN_ID.matcher(file);
         return id.find() ? Optional.of(new NodeId(id.group(1))) : Optional.empty();
     }

@@ -365,6 +365,25 @@ public final class VirtualLab implements Deployment, Lab {
         return started;
     }
 
+    @Override
+    public CompletionStage<NodeAddress> startSentinel(String host) {
+        CompletableFuture<NodeAddress> started = new CompletableFuture<>();
+        clock.betweenEvents(() -> {
+            try {
+                run.happen(new Happening.SentinelStarted(host));
+                started.complete(run.processes().getLast().address().withoutBus());
+            } catch (IllegalArgumentException | IllegalStateException inapplicable) {
+                started.completeExceptionally(inapplicable);
+            }
+        });
+        return started;
+    }
+
+    @Override
+    public CompletionStage<Void> removeNode(NodeAddress node) {
+        return happen(new Happening.Removed(node));
+    }
+
     /** No observer hears of a new node before it is in the list of {@link #nodes()}. */
     private void tellOf(NodeAddress added, CompletableFuture<NodeAddress> started) {
         if (nodes().stream().anyMatch(node -> node.address().equals(added))) {

@@ -207,6 +207,7 @@ final class VirtualProbe {
             write.isSettled = true;
             acknowledgedMicros[write.slot] = now;
             ledger.acknowledged(write.slot, write.number, number(reply), write.owner.hostAndPort(), now);
+            ledger.takesWrites(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
         } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Failure failure && isRedirection(failure)) {
             write.owner = target(failure.message());
             if (failure.code().equals("MOVED")) {

@@ -7,10 +7,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
@@ -27,6 +32,7 @@ import org.clusterarium.simulator.fault.FaultInjector;
 import org.clusterarium.simulator.fault.ProcessFaults;
 import org.clusterarium.simulator.fault.SimulatedProcess;
 import org.clusterarium.simulator.lab.LabAddresses;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.network.Latency;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
@@ -47,6 +53,7 @@ public final class VirtualRun {
     private final VirtualProbe probe;
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final List<Scenario.Moment> behind = new ArrayList<>();
+    private final List<SimulatedNode> removed = new ArrayList<>();
     private final Deque<Scenario.Moment> ahead;
     private LabClock clock = LabClock.STANDING;
     private Consumer<Fault> onFault = fault -> {};
@@ -147,6 +154,11 @@ public final class VirtualRun {
         return setup;
     }
 
+    /** Whether it simulates real servers. */
+    boolean isCopy() {
+        return !(scenario.stage() instanceof Scenario.Sized);
+    }
+
     VirtualProbe probe() {
         return probe;
     }
@@ -188,9 +200,20 @@ public final class VirtualRun {
         return operator;
     }
 
-    /** Where the hosts are now. */
+    /** Where the hosts are now. An added host is there as long as it has a node. */
     List<Host> hosts() {
-        return simulation.hosts().stream().map(SimulatedHost::describe).toList();
+        List<SimulatedHost> all = simulation.hosts();
+        int first = setup.hosts().size();
+        return Stream.concat(
+                        all.stream().limit(first),
+                        all.stream().skip(first).filter(host -> !removed.containsAll(host.nodes())))
+                .map(SimulatedHost::describe)
+                .toList();
+    }
+
+    /** Servers and Sentinels that were ended for good. */
+    List<SimulatedNode> removed() {
+        return removed;
     }
 
     List<SimulatedProcess> processes() {
@@ -277,7 +300,9 @@ public final class VirtualRun {
                         .forEach(node -> setup.orders(node.address(), setting)
                                 .forEach(order ->
                                         simulation.connect(node).send(reply -> {}, order.toArray(String[]::new))));
-            case Happening.Started started -> start(started.host());
+            case Happening.Started started -> start(started.host(), false);
+            case Happening.SentinelStarted started -> start(started.host(), true);
+            case Happening.Removed gone -> remove(gone.node());
             case Happening.Sent sent ->
                 operator.send(
                         sent.to(),
@@ -329,16 +354,44 @@ public final class VirtualRun {
         return simulation.hosts().stream().map(SimulatedHost::address).toList();
     }
 
-    /** Starts a further node on a host, at the port behind those in use there. */
-    private void start(String hostName) {
-        SimulatedHost host = simulation.host(hostName);
-        int port = host.nodes().stream()
+    private void remove(NodeAddress address) {
+        SimulatedNode node = simulation
+                .nodeAt(address)
+                .filter(found -> !removed.contains(found))
+                .orElseThrow(() -> new IllegalArgumentException("No node of this lab: " + address.hostAndPort()));
+        if (node.state() != ProcessState.KILLED) {
+            simulation.kill(node);
+        }
+        processes.removeIf(process -> process.address().equals(node.address()));
+        removed.add(node);
+    }
+
+    /** The port behind those of the host's servers; on a host without one, the lowest of all servers. */
+    private int serverPort(SimulatedHost host) {
+        int lowest = serverPorts(simulation.nodes()).min().orElse(LabOptions.DEFAULT.basePort());
+        int port = serverPorts(host.nodes()).max().orElse(lowest - 1) + 1;
+        while (setup.isSentinel(new NodeAddress(host.address(), port, 0))) {
+            port++;
+        }
+        return port;
+    }
+
+    private IntStream serverPorts(List<SimulatedNode> nodes) {
+        return nodes.stream()
                 .map(SimulatedNode::address)
                 .filter(address -> !setup.isSentinel(address))
-                .mapToInt(NodeAddress::port)
-                .max()
-                .orElse(0);
-        SimulatedNode node = simulation.addNode(host, port + 1);
+                .mapToInt(NodeAddress::port);
+    }
+
+    private void start(String hostName, boolean isSentinel) {
+        if (hostName.equals(Lab.nextHost(
+                simulation.hosts().stream().map(SimulatedHost::describe).toList()))) {
+            simulation.addHost(hostName, LabAddresses.next(addresses()), List.of());
+        }
+        SimulatedHost host = simulation.host(hostName);
+        Set<Integer> taken =
+                simulation.nodes().stream().map(one -> one.address().port()).collect(Collectors.toSet());
+        SimulatedNode node = simulation.addNode(host, isSentinel ? setup.addSentinel(taken) : serverPort(host));
         SimulatedProcess process = new SimulatedProcess(simulation, node, setup::identify);
         processes.add(process);
         process.start();

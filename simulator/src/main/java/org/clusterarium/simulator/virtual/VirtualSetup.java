@@ -3,6 +3,7 @@ package org.clusterarium.simulator.virtual;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.ClusterNode;
@@ -36,6 +37,16 @@ interface VirtualSetup {
 
     default boolean isSentinel(NodeAddress address) {
         return false;
+    }
+
+    /**
+     * Chooses the port of a further Sentinel, which watches nothing yet.
+     *
+     * @param taken ports of all nodes
+     * @throws IllegalStateException if the simulation has no Sentinels
+     */
+    default int addSentinel(Set<Integer> taken) {
+        throw new IllegalStateException("This lab has no Sentinels");
     }
 
     /** Whether clients ask the servers for slots; otherwise they ask Sentinels for masters, or without any the servers for their roles. */

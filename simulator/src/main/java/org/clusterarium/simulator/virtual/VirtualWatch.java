@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ final class VirtualWatch {
         replication = new ReplicationAssembler(run.setup().dead());
         reader = new NodeReader(onlooker, simulation::nowMicros, new Context());
         sentinels = new VirtualSentinels(
-                simulation.nodes().stream().filter(this::isSentinel).toList(),
+                this::sentinelNodes,
                 new SentinelReader(onlooker, simulation::nowMicros),
                 run.setup()::identify,
                 timeline);
@@ -87,7 +88,7 @@ final class VirtualWatch {
     void recall(long micros) {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
-        nodes = describeAll();
+        nodes = describeAll(false);
     }
 
     /** How long after the start a new lab is shown. A second of many nodes takes so long that they are shown with the first poll. */
@@ -107,6 +108,12 @@ final class VirtualWatch {
 
     private boolean isSentinel(SimulatedNode node) {
         return run.setup().isSentinel(node.address());
+    }
+
+    private List<SimulatedNode> sentinelNodes() {
+        return simulation.nodes().stream()
+                .filter(node -> isSentinel(node) && !run.removed().contains(node))
+                .toList();
     }
 
     private void poll() {
@@ -134,8 +141,10 @@ final class VirtualWatch {
     private void publish() {
         long now = simulation.nowMicros();
         SentinelReports told = sentinels.reports();
+        List<NodeAddress> removed =
+                run.removed().stream().map(SimulatedNode::address).toList();
         List<NodeObservation> answers =
-                NodeObservation.inGroups(replication.look(MemberViews.withoutRemoved(observations())), told);
+                NodeObservation.inGroups(replication.look(MemberViews.withoutRemoved(observations()), removed), told);
         DeploymentSnapshot next = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
@@ -144,13 +153,13 @@ final class VirtualWatch {
             timeline.append(new TraceEvent.CoverageChanged(now, covered));
         }
         timeline.append(next);
-        nodes = describeAll();
+        nodes = describeAll(false);
         latest = next;
     }
 
-    private List<LabNode> describeAll() {
+    private List<LabNode> describeAll(boolean areSentinels) {
         return run.processes().stream()
-                .filter(process -> !run.setup().isSentinel(process.address()))
+                .filter(process -> run.setup().isSentinel(process.address()) == areSentinels)
                 .flatMap(VirtualWatch::describe)
                 .toList();
     }
@@ -173,9 +182,12 @@ final class VirtualWatch {
     }
 
     private Surroundings surroundings() {
-        List<LabNode> processes =
-                run.processes().stream().flatMap(VirtualWatch::describe).toList();
-        return Surroundings.ofLab(run.hosts(), processes, run.probe().report());
+        return Surroundings.ofLab(
+                run.hosts(),
+                describeAll(false),
+                describeAll(true),
+                !run.isCopy(),
+                run.probe().report());
     }
 
     /** Simulated nodes are where they say, and answer what their own core makes of a question. */
@@ -205,7 +217,7 @@ final class VirtualWatch {
         /** Everything that a Sentinel publishes is in its log as well. */
         private static final Pattern EVENT = Pattern.compile("([+-][a-z-]+)(?: (.*))?");
 
-        private final List<SimulatedNode> nodes;
+        private final Supplier<List<SimulatedNode>> nodes;
         private final SentinelReader reader;
         private final Function<SimulatedNode, Optional<NodeId>> identity;
         private final RecordedTimeline timeline;
@@ -213,11 +225,11 @@ final class VirtualWatch {
 
         /** @param timeline gets what they publish */
         VirtualSentinels(
-                List<SimulatedNode> nodes,
+                Supplier<List<SimulatedNode>> nodes,
                 SentinelReader reader,
                 Function<SimulatedNode, Optional<NodeId>> identity,
                 RecordedTimeline timeline) {
-            this.nodes = List.copyOf(nodes);
+            this.nodes = nodes;
             this.reader = reader;
             this.identity = identity;
             this.timeline = timeline;
@@ -225,7 +237,7 @@ final class VirtualWatch {
 
         /** Asks those that run; their answers come while time goes by. */
         void ask() {
-            for (SimulatedNode node : nodes) {
+            for (SimulatedNode node : nodes.get()) {
                 if (node.state() == ProcessState.RUNNING) {
                     reader.read(node.address().withoutBus())
                             .thenAccept(answer -> answer.ifPresent(report -> latest.put(node, report)));
@@ -236,7 +248,7 @@ final class VirtualWatch {
         /** What they answered last. */
         SentinelReports reports() {
             List<SentinelReport> reports = new ArrayList<>();
-            for (SimulatedNode node : nodes) {
+            for (SimulatedNode node : nodes.get()) {
                 Optional.ofNullable(latest.get(node))
                         .map(report -> node.state() == ProcessState.RUNNING ? report : report.fallenSilent())
                         .ifPresent(reports::add);
@@ -246,9 +258,9 @@ final class VirtualWatch {
 
         @Override
         public void effect(long nowMicros, SimulatedNode node, Effect effect) {
-            if (effect instanceof Effect.Log log && nodes.contains(node)) {
+            if (effect instanceof Effect.Log log) {
                 Matcher event = EVENT.matcher(log.text());
-                if (event.matches()) {
+                if (event.matches() && nodes.get().contains(node)) {
                     String text = Optional.ofNullable(event.group(2)).orElse("");
                     identity.apply(node)
                             .ifPresent(id ->

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -49,6 +50,9 @@ public final class ProbeLedger {
     private final long[] recent = new long[HashSlot.COUNT * REMEMBERED];
     private final @Nullable OpenOutage[] open = new @Nullable OpenOutage[HashSlot.COUNT];
     private final long[] endedMicros = new long[HashSlot.COUNT];
+    /** The node that has taken writes for each slot most recently. */
+    private final @Nullable String[] takers = new @Nullable String[HashSlot.COUNT];
+
     private final List<OpenOutage> outages = new ArrayList<>();
     private final Map<String, Long> lastAckMicros = new HashMap<>();
     private long acknowledged;
@@ -68,14 +72,34 @@ public final class ProbeLedger {
         lost += forgetAbove(slot, replaced);
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
+        takers[slot] = node;
         OpenOutage ended = open[slot];
         if (ended != null) {
-            ended.toMicros = OptionalLong.of(timeMicros);
-            ended.slots.stream().forEach(freed -> {
-                open[freed] = null;
-                endedMicros[freed] = timeMicros;
-            });
+            end(ended, node, timeMicros);
         }
+    }
+
+    /**
+     * A node has acknowledged a write: outages of other slots that are written there now are over as well. An outage of a few slots would otherwise last until one of
+     * them has its turn, minutes later.
+     *
+     * @param isWrittenThere whether a slot is routed to this node
+     */
+    public synchronized void takesWrites(String node, IntPredicate isWrittenThere, long timeMicros) {
+        for (OpenOutage outage : outages) {
+            if (outage.toMicros.isEmpty() && outage.slots.stream().allMatch(isWrittenThere)) {
+                end(outage, node, timeMicros);
+            }
+        }
+    }
+
+    private void end(OpenOutage outage, String node, long timeMicros) {
+        outage.toMicros = OptionalLong.of(timeMicros);
+        outage.slots.stream().forEach(freed -> {
+            open[freed] = null;
+            endedMicros[freed] = timeMicros;
+            takers[freed] = node;
+        });
     }
 
     /**
@@ -99,6 +123,9 @@ public final class ProbeLedger {
         outSlots().forEach(affected::clear);
         // a late write to the dead master must not count the outage again that its successor has ended
         long from = Math.max(endedMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
+        // a master that is back in its role was not out while another one took the writes
+        String taker = takers[slot];
+        from = Math.max(from, taker == null ? 0 : lastAckMicros.getOrDefault(taker, 0L));
         OpenOutage outage = new OpenOutage(node, SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> open[out] = outage);
         outages.add(outage);

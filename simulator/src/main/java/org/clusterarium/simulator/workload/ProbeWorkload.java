@@ -209,6 +209,7 @@ public final class ProbeWorkload implements AutoCloseable {
                     inFlight.decrementAndGet();
                     if (failure == null) {
                         ledger.acknowledged(slot, number, number(replaced), node, nowMicros.getAsLong());
+                        ledger.takesWrites(node, other -> node.equals(client.owner(other)), nowMicros.getAsLong());
                         firstWrite.complete(null);
                     } else if (!stoodStill(failure, nowMicros.getAsLong() - sentMicros)) {
                         refuse(slot, node, sentMicros);

@@ -80,6 +80,31 @@ class ProbeLedgerTest {
     }
 
     @Test
+    void theOutageOfOneSlotEndsWhenItsNewMasterTakesAnyWrite() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        ledger.refused(1_140, MASTER, 1_500, () -> SlotSet.EMPTY, 2_000);
+
+        ledger.takesWrites("127.0.0.13:7000", slot -> slot > FIRST.last(), 2_500);
+        assertThat(ledger.isOut()).isTrue();
+        ledger.takesWrites(SUCCESSOR, slot -> slot <= FIRST.last(), 3_000);
+
+        assertThat(ledger.report().outages())
+                .containsExactly(new ProbeReport.Outage(new SlotRange(1_140, 1_140), 1_000, OptionalLong.of(3_000)));
+    }
+
+    @Test
+    void aMasterThatIsBackInItsRoleWasNotOutMeanwhile() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        refuse(3, 5_000);
+        ledger.acknowledged(77, 11, 0, SUCCESSOR, 9_000);
+        ledger.acknowledged(78, 12, 0, SUCCESSOR, 116_000_000);
+
+        refuse(4, 116_100_000);
+
+        assertThat(ledger.report().outages().getLast().fromMicros()).isEqualTo(116_000_000);
+    }
+
+    @Test
     void slotsOfOtherNodesAreNotOut() {
         ledger.acknowledged(1, 10, 0, MASTER, 500);
         ledger.acknowledged(9_000, 1, 0, SUCCESSOR, 1_000);

@@ -3,19 +3,25 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.scene.control.ComboBox;
 import org.clusterarium.app.window.OwnLabs;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.test.server.Await;
+import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A student without any other software adds a node to a lab, and removes it again. */
 @Tag("slow")
@@ -55,6 +61,10 @@ class LabNodesWindowTest {
                             .filter(node -> node.slots().size() == slots && node.isMaster() == slots > 0)
                             .isPresent());
             assertThat(lab.lab().orElseThrow().nodes()).hasSize(before + 1);
+            await(
+                    window,
+                    "it has a name",
+                    () -> NodeNames.of(now(window)).of(added.id()).matches(slots > 0 ? "D" : "[ABC]3"));
             window.picture("lab-node-added-" + kind + "-" + isSimulated);
             if (!isCluster) {
                 // the program refuses to remove a replica, because its Sentinels would bring it back
@@ -67,11 +77,79 @@ class LabNodesWindowTest {
             await(window, "it has left", () -> shown(window, added).isEmpty());
             await(
                     window,
-                    "its process has ended",
-                    () -> lab.lab().orElseThrow().nodes().getLast().state() == ProcessState.KILLED);
+                    "the lab will not boot it again",
+                    () -> lab.lab().orElseThrow().nodes().size() == before);
             window.awaitText("health-state", "Healthy");
             window.picture("lab-node-removed-" + isSimulated);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSentinelComesOnANewHostAndLeavesWithIt(boolean isSimulated) {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.SENTINELS, isSimulated, 3, 1, 1, 3, 15_000, 42));
+            await(
+                    window,
+                    "the lab is shown",
+                    () -> now(window).sentinels().answering().size() == 3);
+
+            startOnNewHost(window, "add-node-kind-server");
+            window.click("wizard-cancel");
+            await(
+                    window,
+                    "the idle server is gone",
+                    () -> now(window).hosts().size() == 3 && now(window).nodes().size() == 2);
+
+            startOnNewHost(window, "add-node-kind-sentinel");
+            window.picture("lab-add-sentinel-" + isSimulated);
+            apply(window);
+            await(window, "all know each other", () -> knownSentinels(window).equals(List.of(4, 4, 4, 4)));
+            NodeId added =
+                    window.get(() -> now(window).sentinels().all().getLast().key());
+            assertThat(window.get(() -> NodeNames.of(now(window)).of(added))).isEqualTo("S4");
+            assertThat(window.get(() -> now(window).hosts().getLast().state())).isEqualTo(ProcessState.RUNNING);
+            window.picture("lab-sentinel-added-" + isSimulated);
+
+            window.onFx(() -> window.window().selection().node().set(Optional.of(added)));
+            window.press("wizard.remove-node");
+            apply(window);
+            await(
+                    window,
+                    "the others have forgotten it",
+                    () -> knownSentinels(window).equals(List.of(3, 3, 3)));
+            await(
+                    window,
+                    "its host is gone",
+                    () -> now(window).hosts().size() == 3
+                            && now(window).sentinels().all().size() == 3);
+        }
+    }
+
+    private static void startOnNewHost(ConnectedWindow window, String kind) {
+        window.press("wizard.add-node");
+        window.awaitText("add-node-source", "Start a new Java node");
+        window.click(kind);
+        window.onFx(() -> ((ComboBox<?>) window.find("#add-node-host").getFirst())
+                .getSelectionModel()
+                .selectLast());
+        window.picture("lab-new-host");
+        window.click("wizard-next");
+        await(window, "the host is there", () -> now(window).hosts().size() == 4);
+        Await.until("the second page is shown", PATIENCE_SECONDS, () -> !window.isShown("add-node-host"));
+    }
+
+    /** How many Sentinels each of them can count on. */
+    private static List<Integer> knownSentinels(ConnectedWindow window) {
+        return now(window).sentinels().opinions("mymaster").stream()
+                .map(opinion -> opinion.master().sentinels().size() + 1)
+                .toList();
+    }
+
+    private static DeploymentSnapshot now(ConnectedWindow window) {
+        return window.window().moment().snapshot().get();
     }
 
     private static Optional<ClusterNode> shown(ConnectedWindow window, LabNode node) {

@@ -83,6 +83,7 @@ public final class ChaosView extends VBox {
         updates = Subscription.combine(
                 viewModel.hosts().subscribe(value -> showHosts()),
                 viewModel.obstacle().subscribe(value -> showHosts()),
+                viewModel.displaced().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(weather::show));
     }
 

@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
@@ -36,6 +38,7 @@ public final class ChaosViewModel {
     private final ReadOnlyObjectWrapper<Fault.Weather> weather = new ReadOnlyObjectWrapper<>(Fault.Weather.QUIET);
 
     private final ReadOnlyObjectWrapper<ChaosReport> report = new ReadOnlyObjectWrapper<>(ChaosReport.NONE);
+    private final ReadOnlyBooleanWrapper isDisplaced = new ReadOnlyBooleanWrapper();
     private final Subscription updates;
     private long reportedTick = -1;
     private long reportedMicros;
@@ -67,6 +70,11 @@ public final class ChaosViewModel {
         return weather.getReadOnlyProperty();
     }
 
+    /** Whether a node that began as a master is a replica now. {@link #canHeal()} changes with it. */
+    public ReadOnlyBooleanProperty displaced() {
+        return isDisplaced.getReadOnlyProperty();
+    }
+
     /** Changes ten times per second at most while time runs at normal speed. */
     public ReadOnlyObjectProperty<ChaosReport> report() {
         return report.getReadOnlyProperty();
@@ -76,13 +84,16 @@ public final class ChaosViewModel {
         return lab;
     }
 
-    /** Whether anything is killed or paused, or wrong with network, disks or clocks. */
+    /** Whether anything is killed or paused, or wrong with network, disks or clocks, or a first master is a replica now. */
     public boolean canHeal() {
-        return !weather.get().equals(Fault.Weather.QUIET)
-                || hosts.get().stream().anyMatch(host -> !host.wrong().isEmpty())
+        return isDisplaced.get()
+                || !weather.get().equals(Fault.Weather.QUIET)
+                || hosts.get().stream()
+                        .anyMatch(host ->
+                                !host.wrong().isEmpty() || host.canBoot() || host.state() == ProcessState.PAUSED)
                 || hosts.get().stream()
                         .flatMap(host -> host.nodes().stream())
-                        .anyMatch(node -> node.canBoot() || node.canResume());
+                        .anyMatch(HostControl.NodeControl::canResume);
     }
 
     /** Whether the moment shown is the past of a simulation, which can take another course from there. */
@@ -100,6 +111,7 @@ public final class ChaosViewModel {
         updateObstacle();
         LastingFaults faults = HostControl.faults(moment);
         weather.set(faults.weather());
+        isDisplaced.set(!PlacementRepair.displaced(snapshot).isEmpty());
         hosts.set(HostControl.of(snapshot, faults));
         reportedTick = -1;
         updateReport();
@@ -138,7 +150,7 @@ public final class ChaosViewModel {
     private ChaosReport currentReport() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         long now = moment.timeMicros().get();
-        Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.latest(timeline, now));
+        Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
         List<ChaosReport.Stopwatch> outages = probe.outages().stream()
                 .filter(outage ->

@@ -33,7 +33,10 @@ final class GroupMoment {
         List<String> masters = answering(shown, true, names);
         if (Light.isSplit(shown)) {
             return new MomentSentence(
-                    messages.get("moment.group.split", masters.size(), String.join(", ", masters)),
+                    messages.get(
+                            "moment.group.split",
+                            masters.size(),
+                            String.join(masters.size() == 2 ? messages.get("moment.and") : ", ", masters)),
                     messages.get("moment.group.split.next"));
         }
         Optional<ClusterNode> lost = shown.topology().masters().stream()

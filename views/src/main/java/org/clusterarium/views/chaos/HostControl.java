@@ -69,8 +69,9 @@ public record HostControl(
         return new HostControl(
                 host.host().name(),
                 host.state(),
-                nodes.stream().anyMatch(NodeControl::canKill),
-                nodes.stream().anyMatch(NodeControl::canBoot),
+                // its state also tells of its Sentinels
+                host.state() == ProcessState.RUNNING || host.state() == ProcessState.PAUSED || nodes.stream().anyMatch(NodeControl::canKill),
+                host.state() == ProcessState.KILLED || nodes.stream().anyMatch(NodeControl::canBoot),
                 nodes,
                 faults.of(host.host().name()),
                 faults.turning(host.host().name()));

@@ -21,12 +21,15 @@ public final class LabControl {
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final BiConsumer<Fault, String> onFailure;
+    private final PlacementRepair placement;
 
     /** @param onFailure told on the window's thread which fault could not be injected and why */
     public LabControl(MomentViewModel moment, Executor windowThread, BiConsumer<Fault, String> onFailure) {
         this.moment = moment;
         this.windowThread = windowThread;
         this.onFailure = onFailure;
+        placement = new PlacementRepair(
+                moment, windowThread, failure -> onFailure.accept(new Fault.HealAll(), Failures.message(failure)));
     }
 
     MomentViewModel moment() {
@@ -53,7 +56,10 @@ public final class LabControl {
                 .isPresent();
     }
 
-    /** Injects a fault without waiting; does nothing while there is an obstacle, or if this kind of deployment cannot carry it out. */
+    /**
+     * Injects a fault without waiting; does nothing while there is an obstacle, or if this kind of deployment cannot carry it out. After {@link Fault.HealAll}, the
+     * first masters become masters again as soon as all nodes are back, unless another fault comes before.
+     */
     public void inject(Fault fault) {
         if (obstacle().isPresent()) {
             return;
@@ -62,6 +68,11 @@ public final class LabControl {
                 .get()
                 .filter(deployment -> fault.isPossibleIn(deployment.kind()))
                 .flatMap(Deployment::lab);
+        if (lab.isPresent() && fault instanceof Fault.HealAll) {
+            placement.begin();
+        } else if (fault.heals().isPresent()) {
+            placement.cancel();
+        }
         lab.ifPresent(port -> port.inject(fault).whenComplete((done, failure) -> {
             if (failure != null) {
                 windowThread.execute(() -> onFailure.accept(fault, Failures.message(failure)));

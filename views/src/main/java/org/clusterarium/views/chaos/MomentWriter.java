@@ -105,15 +105,18 @@ public final class MomentWriter {
 
     private MomentSentence voting(Situation.Voting it, NodeNames names) {
         String now = messages.get("moment.voting", names.of(it.candidate()), it.votes(), it.needed());
-        return it.votes() >= it.needed() || it.awaited().isEmpty()
-                ? new MomentSentence(now, "")
-                : new MomentSentence(
-                        now,
-                        messages.get(
-                                "moment.voting.next",
-                                it.awaited().stream()
-                                        .map(names::of)
-                                        .collect(Collectors.joining(messages.get("moment.or")))));
+        int missing = it.needed() - it.votes();
+        if (missing <= 0 || it.awaited().isEmpty()) {
+            return new MomentSentence(now, "");
+        }
+        String voters = it.awaited().stream()
+                .map(names::of)
+                .collect(Collectors.joining(messages.get(missing == 1 ? "moment.or" : "moment.and")));
+        return new MomentSentence(
+                now,
+                missing == 1 || missing >= it.awaited().size()
+                        ? messages.get("moment.voting.next", voters, missing)
+                        : messages.get("moment.voting.some", list(it.awaited(), names), missing));
     }
 
     /** The text of a key, and what follows from it if there is such a text. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,9 +37,14 @@ final class CardView extends VBox {
      * Where the buttons of a card lead.
      *
      * @param plan stages a plan that repairs what can be repaired
+     * @param open opens a wizard or page
      * @param accept takes the kind of a risk, and the reason why the user accepts it
      */
-    record Way(SelectionViewModel selection, Optional<Runnable> plan, BiConsumer<String, String> accept) {}
+    record Way(
+            SelectionViewModel selection,
+            Optional<Runnable> plan,
+            Consumer<FindingAction> open,
+            BiConsumer<String, String> accept) {}
 
     private static final int MOST_LINKS = 2;
 
@@ -72,6 +78,14 @@ final class CardView extends VBox {
         if (card.isRepairable()) {
             way.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
         }
+        card.action()
+                .ifPresent(action -> getChildren()
+                        .add(Parts.button(
+                                texts.get(action.key()),
+                                () -> way.open().accept(action),
+                                "compact",
+                                "accent",
+                                "doctor-action")));
         card.risk()
                 .ifPresent(kind -> getChildren()
                         .add(new RiskForm(texts, reason -> way.accept().accept(kind, reason))));

@@ -80,6 +80,7 @@ public record DoctorReport(
      * @param nodes that it is about
      * @param slot the first one that it is about
      * @param isRepairable whether a plan can repair it
+     * @param action the wizard or page that repairs it
      * @param risk name of its kind if the user can accept it; an outage cannot be accepted
      */
     public record Card(
@@ -92,6 +93,7 @@ public record DoctorReport(
             List<NodeLink> nodes,
             Optional<Integer> slot,
             boolean isRepairable,
+            Optional<FindingAction> action,
             Optional<String> risk) {
         public Card {
             evidence = List.copyOf(evidence);

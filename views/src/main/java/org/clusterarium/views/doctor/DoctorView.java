@@ -44,7 +44,10 @@ public final class DoctorView extends VBox {
         this.viewModel = viewModel;
         this.texts = texts;
         way = new CardView.Way(
-                selection, viewModel.canPlan() ? Optional.of(viewModel::planFix) : Optional.empty(), viewModel::accept);
+                selection,
+                viewModel.canPlan() ? Optional.of(viewModel::planFix) : Optional.empty(),
+                viewModel::open,
+                viewModel::accept);
         setId("doctor");
         getStyleClass().add("doctor");
         Parts.style(this, DoctorView.class, "Doctor.css");

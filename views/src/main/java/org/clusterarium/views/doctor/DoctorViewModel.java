@@ -3,6 +3,7 @@ package org.clusterarium.views.doctor;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.health.Diagnosis;
@@ -40,7 +41,7 @@ public final class DoctorViewModel {
     public DoctorViewModel(HealthViewModel health, MomentViewModel moment, Messages texts, ZoneId zone) {
         this.health = health;
         this.moment = moment;
-        writer = new ReportWriter(texts, zone);
+        writer = new ReportWriter(texts, zone, this::isPossible);
     }
 
     public ReadOnlyObjectProperty<State> state() {
@@ -50,6 +51,18 @@ public final class DoctorViewModel {
     /** Where plans go, with the look at the cluster that they were made from; without it none is offered. */
     public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
         stage = Optional.of(action);
+    }
+
+    void open(FindingAction action) {
+        health.opener().ifPresent(window -> window.accept(action));
+    }
+
+    /** Simulated nodes have no page of their configuration. */
+    private boolean isPossible(FindingAction action) {
+        return health.opener().isPresent()
+                && moment.operations().isPresent()
+                && moment.live().get()
+                && (action.wizard().isPresent() || moment.clock().isEmpty());
     }
 
     public boolean canPlan() {

@@ -1,5 +1,6 @@
 package org.clusterarium.views.doctor;
 
+import java.util.function.Consumer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class HealthViewModel {
     private final HealthJudge judge = new HealthJudge();
     private Optional<DeploymentSnapshot> judged = Optional.empty();
     private Executor background = Runnable::run;
+    private Optional<Consumer<FindingAction>> opener = Optional.empty();
     private boolean isChecking;
     private final LatestRequest checking;
     private boolean isOperating;
@@ -90,6 +92,15 @@ public final class HealthViewModel {
         checking = new LatestRequest(windowThread);
         looking = new LatestRequest(windowThread);
         moment.deployment().subscribe(another -> forget());
+    }
+
+    /** Who opens the wizard or page that repairs a finding; without it no such button is offered. */
+    public void setOnAction(Consumer<FindingAction> action) {
+        opener = Optional.of(action);
+    }
+
+    Optional<Consumer<FindingAction>> opener() {
+        return opener;
     }
 
     /** Where large clusters are checked, which would stop the window for several frames. */

@@ -108,7 +108,7 @@ public final class HealthWords {
                         == standing.health().findings().getFirst().state())
                 .collect(Collectors.groupingBy(Finding::getClass, LinkedHashMap::new, Collectors.toList()));
         List<String> reasons = kinds.values().stream()
-                .map(words::brief)
+                .map(alike -> words.brief(alike, standing.health().findings()))
                 .flatMap(Optional::stream)
                 .limit(MOST_REASONS)
                 .toList();

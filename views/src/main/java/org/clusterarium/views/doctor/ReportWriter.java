@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -37,8 +38,11 @@ final class ReportWriter {
     private final Quantities quantities;
     private final TroubleWords troubles;
     private final HealthWords health;
+    private final Predicate<FindingAction> isPossible;
 
-    ReportWriter(Messages texts, ZoneId zone) {
+    /** @param isPossible whether the window can do it for the deployment that it shows */
+    ReportWriter(Messages texts, ZoneId zone, Predicate<FindingAction> isPossible) {
+        this.isPossible = isPossible;
         this.texts = texts;
         quantities = new Quantities(texts.locale());
         troubles = new TroubleWords(texts.locale());
@@ -53,7 +57,7 @@ final class ReportWriter {
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
         words.together(standing.health().findings())
-                .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, repairs)));
+                .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, repairs)));
         List<Accepted> accepted = new ArrayList<>();
         words.together(standing.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));
@@ -89,6 +93,7 @@ final class ReportWriter {
             FindingWords words,
             NodeNames names,
             Diagnosis diagnosis,
+            ClusterTopology merged,
             boolean repairs) {
         Finding finding = alike.get(0);
         List<NodeLink> links = Evidence.nodes(alike).stream()
@@ -106,6 +111,7 @@ final class ReportWriter {
                 links,
                 Evidence.slot(finding),
                 repairs && finding.remedy() == Finding.Remedy.FIX,
+                FindingAction.of(finding, merged).filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }
 

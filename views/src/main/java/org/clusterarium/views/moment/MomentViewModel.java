@@ -16,6 +16,8 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.preview.MoveRates;
@@ -137,7 +139,9 @@ public final class MomentViewModel {
                 .map(chosen -> chosen.operations()
                         .flatMap(Operations::current)
                         .filter(last -> last.state().phase() == OperationPhase.DONE
-                                && !last.pace().isLimited())
+                                && last.pace().equals(OperationPace.FULL)
+                                // small steps were made for a slow pace, even if it was raised later
+                                && last.state().operation().slotsPerStep() >= Operation.DEFAULT_SLOTS_PER_STEP)
                         .map(last -> MoveRates.of(chosen.kind())
                                 .after(last.doneSlots(), last.movedKeys(), last.elapsedMillis()))
                         .orElse(MoveRates.of(chosen.kind())))

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
@@ -26,6 +27,10 @@ public final class MovingSlots {
      * @param operation that is under way; empty if none is, and for the past
      */
     public static List<SlotMove> of(ClusterTopology topology, Optional<OperationSummary> operation) {
+        // the slots that a failed operation has left open do not move: findings tell of them
+        if (operation.filter(known -> known.phase() == OperationPhase.FAILED).isPresent()) {
+            return List.of();
+        }
         Map<Ends, SlotSet> left = new LinkedHashMap<>();
         operation.filter(known -> !known.isOver()).ifPresent(known -> planned(topology, known, left));
         for (ClusterNode node : topology.nodes()) {

@@ -119,10 +119,16 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
                 && (!state.isVerified() || !state.unsaved().isEmpty());
     }
 
-    /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner. */
+    /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner, and a Sentinel that has left is gone. */
     public boolean canBeTakenBack() {
         return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)
-                && progress.state().operation().plan().kind() != PlanKind.CREATE;
+                && progress.state().operation().plan().kind() != PlanKind.CREATE
+                && !(phase() == OperationPhase.DONE
+                        && !progress.state()
+                                .operation()
+                                .plan()
+                                .leavingSentinels()
+                                .isEmpty());
     }
 
     /** Whether it stands still and waits for a decision. */

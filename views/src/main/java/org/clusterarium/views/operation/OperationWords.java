@@ -92,6 +92,9 @@ final class OperationWords {
     }
 
     String pace(OperationPace pace) {
+        if (pace.slotsPerSecond() > 0) {
+            return get("pace.slots", count(pace.slotsPerSecond()));
+        }
         return pace.isLimited() ? get("pace.limited", quantities.brief(pace.keysPerSecond())) : get("pace.full");
     }
 

@@ -58,6 +58,9 @@ public final class OperationsViewModel {
             typedUntilMicros = 0;
             drag.cancel();
         });
+        moment.deployment()
+                .map(shown -> shown.flatMap(Deployment::lab).isPresent())
+                .subscribe(isLab -> pace.set(isLab ? OperationPace.CLASSROOM : OperationPace.FULL));
         staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> accepted.clear());
     }
 

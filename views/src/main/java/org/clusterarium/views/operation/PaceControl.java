@@ -3,6 +3,7 @@ package org.clusterarium.views.operation;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
@@ -11,13 +12,14 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** A slider from a crawl to full speed, in steps that people think in. */
+/** A slider from a crawl to full speed, in steps that people think in. At the pace of a lab, a button for full speed is in its place. */
 public final class PaceControl extends HBox {
     private static final List<Long> STEPS =
             List.of(100L, 250L, 500L, 1_000L, 2_500L, 5_000L, 10_000L, 25_000L, 50_000L, 100_000L);
 
     private final Slider slider = new Slider(0, STEPS.size(), STEPS.size());
     private final Label value = new Label();
+    private final Button full;
     private final OperationWords words;
     private Consumer<OperationPace> onChange = pace -> {};
     private boolean showing;
@@ -40,7 +42,9 @@ public final class PaceControl extends HBox {
         value.getStyleClass().addAll("muted", "small", "operation-pace-value");
         Label title = Parts.fixedLabel(words.get("pace.title"), "muted", "small");
         setMinWidth(USE_PREF_SIZE);
-        getChildren().setAll(title, slider, value);
+        full = Parts.button("operation-full-speed", words.get("pace.faster"), this::chooseFull, "compact");
+        Parts.show(full, false);
+        getChildren().setAll(title, slider, value, full);
         Tooltip.install(this, new Tooltip(words.get("pace.help")));
         slider.valueProperty().subscribe((before, after) -> changed());
     }
@@ -57,7 +61,14 @@ public final class PaceControl extends HBox {
         showing = true;
         slider.setValue(positionOf(pace));
         value.setText(words.pace(pace));
+        Parts.show(slider, pace.slotsPerSecond() == 0);
+        Parts.show(full, pace.slotsPerSecond() > 0);
         showing = false;
+    }
+
+    private void chooseFull() {
+        show(OperationPace.FULL);
+        onChange.accept(OperationPace.FULL);
     }
 
     private void changed() {

@@ -53,16 +53,14 @@ public final class RunningOperationViewModel {
         return keysLeft.getReadOnlyProperty();
     }
 
-    /** Whether one has begun and is not over, even if it stands still. */
+    /** Whether one has begun and has neither ended nor failed, even if it stands still. */
     public boolean isUnderWay() {
         return underWay().isPresent();
     }
 
-    /** Where the operation stands that has begun and is not over. */
+    /** Where the operation stands that is under way. */
     public Optional<OperationState> underWay() {
-        return shown.get()
-                .filter(operation -> !operation.isOver())
-                .map(operation -> operation.progress().state());
+        return shown.get().map(operation -> operation.progress().state()).filter(OperationState::isUnderWay);
     }
 
     /** Whether the pace has an effect: it has none where no keys are moved, or where the servers move them by themselves. */

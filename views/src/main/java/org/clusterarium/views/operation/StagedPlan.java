@@ -42,11 +42,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return PlanDraft.of(plan);
     }
 
-    /** How long it takes if no more keys may move per second. */
+    /** How long it takes at a pace. */
     Estimate time(OperationPace pace) {
-        return pace.isLimited()
-                ? preview.time().atLeast(preview.movedKeys().orElse(0) * 1_000 / pace.keysPerSecond())
-                : preview.time();
+        long keysMillis = pace.isLimited() ? preview.movedKeys().orElse(0) * 1_000 / pace.keysPerSecond() : 0;
+        long millis = Math.max(keysMillis, pace.millisFor(plan.movedSlots().size()));
+        return millis > 0 ? preview.time().atLeast(millis) : preview.time();
     }
 
     /** Whether data can be lost, or it is likely to fail. */

@@ -56,8 +56,9 @@ public final class PlanStoryBuilder {
                     .map(node -> NodeNames.of(node.host(), node.address()))
                     .orElseGet(() -> names.of(id));
         }
-        return id -> names.isKnown(id)
-                ? names.of(id)
+        NodeNames later = names.after(plan);
+        return id -> later.isKnown(id)
+                ? later.of(id)
                 : plan.node(id).map(node -> names.at(node.address())).orElseGet(() -> names.of(id));
     }
 

@@ -48,6 +48,7 @@ final class CanvasViews {
         operations = window.operations();
         SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());
         slots.heat().measure().bindBidirectional(window.navigation().slotColour());
+        model.setHeat(slots.heat()::look);
         slotMap = new SlotMapView(slots, language);
         slotMap.setMoves(this::moves);
     }

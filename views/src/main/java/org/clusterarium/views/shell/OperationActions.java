@@ -52,7 +52,13 @@ final class OperationActions {
         registry.add(
                 "operation.cancel",
                 "",
-                () -> obstacle(model.running().isUnderWay(), "obstacle.noOperation"),
+                () -> obstacle(
+                        model.running()
+                                .shown()
+                                .get()
+                                .filter(one -> !one.isOver())
+                                .isPresent(),
+                        "obstacle.noOperation"),
                 model.running()::cancel);
         registry.add(
                 "operation.undo",

@@ -56,6 +56,8 @@ final class PictureView extends StackPane {
                 drag, window.moment(), window.selection(), of.texts(OperationStrip.class, "Operation"));
         views.enableMoves(drag, new PictureMenus(new FaultItems(of.lab(), of.language()), moves, wizards));
         topology = views.topology();
+        topology.setLab(of.lab());
+        topology.setOnAddNode(wizards::addNode);
         topology.setOnOpen(
                 node -> navigation.show(navigation.pages(Place.LIVE).getFirst().id()));
         slotMap = views.slotMap();
@@ -140,7 +142,7 @@ final class PictureView extends StackPane {
     }
 
     boolean hasMovingMessages() {
-        return pictures.isVisible() && !topology.isByShard();
+        return pictures.isVisible() && topology.isMoving();
     }
 
     void draw() {

@@ -74,6 +74,12 @@ public final class HeatViewModel {
         return moment.deployment().get().flatMap(Deployment::slotGauge);
     }
 
+    /** What the slots hold, for a view that asks with every frame; empty while that is not wanted, or cannot be told. */
+    public Optional<SlotReadings> look() {
+        pulse();
+        return heat.get().map(SlotHeat::readings);
+    }
+
     /** Called once per frame. */
     void pulse() {
         if (!moment.deployment().get().equals(lookedAt)) {

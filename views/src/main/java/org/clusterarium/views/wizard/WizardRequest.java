@@ -76,6 +76,13 @@ public abstract class WizardRequest {
     }
 
     /**
+     * The wizard was closed: what it has started and does not need any more must end.
+     *
+     * @param isStaged whether its plan goes on, or it was cancelled
+     */
+    protected void closed(boolean isStaged) {}
+
+    /**
      * Lets the wizard begin with this choice as it was when its last plan was staged.
      *
      * @param parser reads the text of that value

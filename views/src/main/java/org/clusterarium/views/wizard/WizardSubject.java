@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -22,9 +23,15 @@ import org.clusterarium.views.words.NodeNames;
  * @param names of its nodes, as elsewhere in the window
  * @param shards by which the window colours its nodes
  * @param lab that runs its nodes; empty for real servers
+ * @param hosts as the window shows them
  */
 public record WizardSubject(
-        ClusterSurvey survey, NodeNames names, ShardNumbering shards, Operations operations, Optional<Lab> lab) {
+        ClusterSurvey survey,
+        NodeNames names,
+        ShardNumbering shards,
+        Operations operations,
+        Optional<Lab> lab,
+        List<HostStatus> hosts) {
     public ClusterPicture picture() {
         return survey.picture();
     }
@@ -63,6 +70,25 @@ public record WizardSubject(
     /** Masters that no node has declared failed, in the order of their slots. */
     public List<NodeOption> masters() {
         return nodes(node -> node.isMaster() && node.usable());
+    }
+
+    /** The Sentinels of a lab that answer, by name. The program cannot stop those of real servers. */
+    public List<NodeOption> labSentinels() {
+        return picture().watching().reports().all().stream()
+                .filter(sentinel -> lab.isPresent() && sentinel.answers())
+                .map(sentinel -> new NodeOption(
+                        sentinel.key(),
+                        nameOf(sentinel.key()),
+                        sentinel.address().hostAndPort(),
+                        sentinel.address().host(),
+                        Optional.empty(),
+                        -1,
+                        0,
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        true))
+                .sorted(Comparator.comparing(NodeOption::name))
+                .toList();
     }
 
     public String nameOf(NodeId id) {

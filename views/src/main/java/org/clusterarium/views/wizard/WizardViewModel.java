@@ -152,7 +152,8 @@ public final class WizardViewModel {
                 NodeNames.of(moment.snapshot().get()),
                 moment.shards(),
                 operations,
-                moment.deployment().get().flatMap(Deployment::lab)));
+                moment.deployment().get().flatMap(Deployment::lab),
+                moment.snapshot().get().hosts()));
     }
 
     private void onChoice() {
@@ -219,6 +220,11 @@ public final class WizardViewModel {
 
     /** Closes the wizard; nothing of it stays. */
     public void cancel() {
+        close(false);
+    }
+
+    private void close(boolean isStaged) {
+        request.get().ifPresent(current -> current.closed(isStaged));
         looks.cancel();
         awaited.cancel();
         drafts.cancel();
@@ -273,7 +279,7 @@ public final class WizardViewModel {
         Optional<WizardSubject> subject = current.subject();
         if (drafted && subject.isPresent() && told.get().draft() instanceof WizardDraft.Made(Plan plan)) {
             current.saveTo(memory);
-            cancel();
+            close(true);
             staging.accept(plan, subject.get().survey());
         }
     }

@@ -85,8 +85,11 @@ public final class FindingWords {
     }
 
     /** What is so in a few words, for a line that has room for two such reasons; only frequent reasons have them. */
-    public Optional<String> brief(List<Finding> alike) {
-        String key = kind(alike.get(0)) + ".brief";
+    public Optional<String> brief(List<Finding> alike, List<Finding> all) {
+        // with full coverage, a master that is down stops the keys of all masters
+        boolean stopsAll = alike.get(0) instanceof Finding.SlotsOfFailedOwner
+                && all.stream().anyMatch(Finding.ClusterDown.class::isInstance);
+        String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : ".brief");
         return texts.has(key)
                 ? Optional.of(texts.get(key, alike.size(), nodes(Evidence.nodes(alike))))
                 : Optional.empty();

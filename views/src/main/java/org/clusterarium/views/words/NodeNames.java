@@ -6,14 +6,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.LabNames;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * Short names of nodes for a screen: number of the host and port, e.g. {@code 01:6382}; the whole host name where it does not end in
+ * Short names of nodes for a screen. Nodes of a lab have {@link LabNames} from their first role on. Others: number of the host and port, e.g. {@code 01:6382}; the whole host name where it does not end in
  * digits. A host that has no name but an address is named in full, and left out where it is the only one. Nodes that a snapshot does not
  * know are named by the start of their id.
  */
@@ -51,6 +55,7 @@ public final class NodeNames {
                 .addresses()
                 .forEach((id, address) ->
                         names.computeIfAbsent(id, unseen -> of(onlyHost, hostName(snapshot, address), address)));
+        names.putAll(new LabNames(snapshot.hosts()).all());
         return new NodeNames(names, snapshot);
     }
 
@@ -68,6 +73,29 @@ public final class NodeNames {
         return new NodeNames(all, snapshot);
     }
 
+    /** The same with the names that new nodes of a lab get by a plan. */
+    public NodeNames after(Plan plan) {
+        LabNames lab = new LabNames(snapshot.hosts());
+        if (lab.all().isEmpty()) {
+            return this;
+        }
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.MoveSlots moved) {
+                lab.addMaster(moved.move().target());
+            } else if (step instanceof PlanStep.Replicate follows) {
+                lab.addReplica(follows.node(), follows.master());
+            }
+        }
+        Map<NodeId, String> all = new LinkedHashMap<>(names);
+        lab.all().forEach((id, name) -> {
+            // a server of the user that joins a lab keeps its address
+            if (plan.node(id).filter(node -> !isAddress(node.host())).isPresent()) {
+                all.put(id, name);
+            }
+        });
+        return new NodeNames(all, snapshot);
+    }
+
     /** What a node at this address would be called. */
     public String at(NodeAddress address) {
         return of(onlyHost, address.host(), address);
@@ -75,7 +103,12 @@ public final class NodeNames {
 
     /** The name of the server or Sentinel at this address. */
     public String ofAddress(NodeAddress address) {
-        return names.getOrDefault(AddressId.of(address), of(onlyHost, hostName(snapshot, address), address));
+        NodeId id = snapshot.sentinels().all().stream()
+                .filter(sentinel -> sentinel.address().hostAndPort().equals(address.hostAndPort()))
+                .map(SentinelReports.SentinelReport::key)
+                .findFirst()
+                .orElseGet(() -> AddressId.of(address));
+        return names.getOrDefault(id, of(onlyHost, hostName(snapshot, address), address));
     }
 
     private static String of(Optional<String> onlyHost, String hostName, NodeAddress address) {

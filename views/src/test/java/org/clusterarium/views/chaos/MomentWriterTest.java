@@ -25,7 +25,7 @@ class MomentWriterTest {
               1000   | 02:6381 does not answer. The other masters wait for the node timeout.
               5100   | 01:6381 gets no answer from 02:6381 (PFAIL). 2 of 3 masters must agree that it has failed.
               5440   | 2 of 3 masters agree that 02:6381 has failed. 01:6382 requests votes in 0.4 s.
-              5845   | 01:6382 requests votes. It needs 2. It waits for the vote of 01:6381 or 03:6381.
+              5845   | 01:6382 requests votes. It needs 2. It waits for the votes of 01:6381 and 03:6381.
               5860   | 01:6382 has 1 vote. It needs 2. It waits for the vote of 03:6381.
               9000   | 01:6382 is the master in place of 02:6381. All slots are served. When 02:6381 returns, it becomes a replica.
              14400   | 02:6381 does not have all data of 01:6382 yet.
@@ -37,6 +37,14 @@ class MomentWriterTest {
                                 SampleDeployment.KILL + millisAfterTheFault * 1_000)
                         .whole())
                 .isEqualTo(sentence);
+    }
+
+    @Test
+    void twoMastersThatAcceptWritesAreASplitBrain() {
+        Situation split = new Situation.Split(
+                SampleDeployment.HOST01_6381, SampleDeployment.HOST02_6381, SlotSet.of(new SlotRange(0, 9)), true);
+
+        assertThat(write(split, Locale.ENGLISH)).startsWith("Split brain: 01:6381 and 02:6381 both accept writes.");
     }
 
     @Test

@@ -35,6 +35,7 @@ import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.doctor.DoctorReport.Condition;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,20 @@ class DoctorViewModelTest {
                 .satisfies(line -> assertThat(line.condition()).isEqualTo(Condition.UNSEEN));
         pulse(10 * HealthJudge.REST_MICROS);
         assertThat(port.asked()).as("nothing has changed since").containsExactly("survey [KEYS]");
+    }
+
+    @Test
+    void aMasterWithoutReplicaLeadsToTheWizardThatAddsOne() {
+        health.setOnAction(action -> {});
+        sample.setNow(SampleDeployment.COVERED + 2_000_000);
+        port.showing(SampleOperations.survey(sample.timeline().snapshotAt(sample.nowMicros())));
+        watch(sample);
+
+        assertThat(report().cards())
+                .filteredOn(card -> card.what().contains("no replica"))
+                .isNotEmpty()
+                .allSatisfy(card ->
+                        assertThat(card.action().flatMap(FindingAction::wizard)).contains(WizardKind.ADD_NODE));
     }
 
     @Test

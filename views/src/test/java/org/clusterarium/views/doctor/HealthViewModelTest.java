@@ -90,7 +90,7 @@ class HealthViewModelTest {
         assertThat(reason()).isEqualTo("2 nodes are down, and 2 shards have no replica");
 
         watch(SampleDeployment.END);
-        assertThat(reason()).isEqualTo("2 of 3 masters are on host host01");
+        assertThat(reason()).isEqualTo("2 of 3 masters are on host01");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
@@ -30,6 +31,8 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.wizard.catalog.WizardGate;
+import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.junit.jupiter.api.Test;
 
 class RunningOperationViewModelTest {
@@ -92,6 +95,25 @@ class RunningOperationViewModelTest {
         port.finishSteps(1);
         running.refresh();
         assertThat(running.hasPace()).isFalse();
+    }
+
+    @Test
+    void aLabBeginsAtAPaceThatPeopleCanFollow() {
+        assertThat(operations.pace().get().millisFor(5_461 / 3)).isBetween(9_000L, 11_000L);
+    }
+
+    @Test
+    void aFailedOperationIsNoWorkAndLocksNothing() {
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        operations.staged().stageSlots(SlotSet.of(new SlotRange(400, 409)), HOST02_6381);
+
+        assertThat(running.underWay()).isEmpty();
+        assertThat(MovingSlots.of(
+                        moment.snapshot().get().topology(), running.shown().get()))
+                .isEmpty();
+        assertThat(new WizardGate(moment, Locale.ENGLISH).obstacle(WizardKind.RESHARD))
+                .isEmpty();
+        assertThat(operations.toApply()).isEmpty();
     }
 
     @Test

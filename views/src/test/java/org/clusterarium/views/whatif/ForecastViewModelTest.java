@@ -124,7 +124,12 @@ class ForecastViewModelTest {
         ClusterNode master = seen.topology().nodes().getFirst();
         List<HostStatus> hosts = seen.hosts().stream()
                 .map(host -> new HostStatus(
-                        host.host(), host.state(), 0, host.nodes(), Optional.of(List.of(master.address()))))
+                        host.host(),
+                        host.state(),
+                        0,
+                        host.nodes(),
+                        Optional.of(List.of(master.address())),
+                        Optional.empty()))
                 .toList();
         DeploymentSnapshot shared =
                 new DeploymentSnapshot(0, seen.topology(), hosts, seen.nodes(), seen.health(), seen.probe());

@@ -98,7 +98,7 @@ public final class OperationRun implements AutoCloseable {
             throws IOException {
         StepContext asked = Preflight.askServers(context, plan, now, options);
         ServerCapabilities capabilities = asked.capabilities();
-        Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
+        Operation operation = OperationJournals.prepare(plan, now, pace.slotsPerStep(capabilities.slotsPerStep()));
         OperationRun run = new OperationRun(
                 context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
         run.justAsked = capabilities;

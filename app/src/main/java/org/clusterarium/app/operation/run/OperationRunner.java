@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
@@ -61,6 +62,13 @@ public final class OperationRunner {
 
     private long movedKeys;
     private long foundKeys;
+    private OperationPace pace = OperationPace.FULL;
+    private long lastMoveNanos;
+    private int lastMoveSlots;
+    /** Whether a move is ready, and waits for its turn in a pace of slots. */
+    private boolean isHeld;
+
+    private boolean hasTimer;
 
     /**
      * Moves slots by SETSLOT and MIGRATE, on all servers.
@@ -101,7 +109,7 @@ public final class OperationRunner {
         }
         startReady();
         tell();
-        while (!running.isEmpty()) {
+        while (!running.isEmpty() || isHeld) {
             work();
             noteRequests();
             startReady();
@@ -163,7 +171,8 @@ public final class OperationRunner {
     public void pace(OperationPace pace) {
         inbox.add(() -> {
             context.throttle().pace(pace, System.nanoTime());
-            if (!pace.equals(state.pace())) {
+            this.pace = pace;
+            if (pace.keysPerSecond() != state.pace().keysPerSecond()) {
                 note(new OperationEvent.Paced(pace.keysPerSecond()));
             }
         });
@@ -192,10 +201,14 @@ public final class OperationRunner {
 
     /** Only what happened to steps makes others ready. */
     private void startReady() {
-        boolean again = state != searched;
+        boolean again = state != searched || isHeld;
+        isHeld = false;
         while (again && unwritable == null) {
             again = false;
             for (OperationStep step : state.ready(context.capabilities().concurrency())) {
+                if (step.move().isPresent() && !takeTurn(slots(step))) {
+                    continue;
+                }
                 if (!note(new OperationEvent.Begun(step.number()))) {
                     return;
                 }
@@ -210,6 +223,23 @@ public final class OperationRunner {
             }
         }
         searched = state;
+    }
+
+    /** Whether a move may begin now. If not, this thread wakes up when it may. */
+    private boolean takeTurn(int slots) {
+        long now = context.servers().time().nanoTime();
+        long waitNanos = TimeUnit.MILLISECONDS.toNanos(pace.millisFor(lastMoveSlots)) - (now - lastMoveNanos);
+        if (pace.slotsPerSecond() == 0 || lastMoveSlots == 0 || waitNanos <= 0) {
+            lastMoveNanos = now;
+            lastMoveSlots = slots;
+            return true;
+        }
+        isHeld = true;
+        if (!hasTimer) {
+            hasTimer = true;
+            context.servers().time().after(waitNanos, () -> inbox.add(() -> hasTimer = false));
+        }
+        return false;
     }
 
     /** The recovery has found the result in the views of the nodes. These tell nothing about keys. */

@@ -49,7 +49,6 @@ import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -179,18 +178,35 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
-        return begin(() -> {
-            List<NodeView> views = views();
-            ClusterTopology now = MergedView.of(views);
-            journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
-            Preflight.require(plan, views);
-            if (plan.kind() == PlanKind.CREATE) {
-                requireEmpty(plan);
+        return async(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
+    }
+
+    /** An operation that has failed makes room for a plan that fits the cluster. It stays where it is, as after {@link #leave}. */
+    private Plan leaveFailed(Plan next) throws IOException, InterruptedException {
+        OperationRun failed = known().filter(OperationRun::hasFailed).orElse(null);
+        if (failed != null) {
+            requireMayChange();
+            Preflight.require(next, views());
+            endWaiting(failed);
+            synchronized (turn) {
+                failed.leave(failed.settle(views()));
+                release(failed);
             }
-            OperationRun next = OperationRun.begin(
-                    context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
-            return launch(next, next.attempt(now));
-        });
+        }
+        return next;
+    }
+
+    private OperationProgress startNext(Plan plan, OperationPace pace) throws IOException {
+        List<NodeView> views = views();
+        ClusterTopology now = MergedView.of(views);
+        journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
+        Preflight.require(plan, views);
+        if (plan.kind() == PlanKind.CREATE) {
+            newcomers().requireEmpty(plan);
+        }
+        OperationRun next =
+                OperationRun.begin(context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+        return launch(next, next.attempt(now));
     }
 
     @Override
@@ -396,6 +412,9 @@ public final class OperationService implements SessionWork {
             running = null;
         }
         release(one);
+        if (one.state().phase() == OperationState.OperationPhase.DONE) {
+            place.guide().finished(one.state().operation().plan());
+        }
         place.guide().refresh();
     }
 
@@ -440,17 +459,6 @@ public final class OperationService implements SessionWork {
     private void requireMayChange() {
         if (place.gateway().mode() == ConnectionMode.OBSERVE) {
             throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
-        }
-    }
-
-    /** The nodes of a cluster to be know nothing of each other: each is asked by itself. */
-    private void requireEmpty(Plan plan) {
-        for (PlannedNode node : plan.nodes()) {
-            NodeAddress way = place.guide().routes().reachable(node.address());
-            if (!newcomers().ask(way, known -> node.host()).id().equals(node.id())) {
-                throw new RefusedException(
-                        PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
-            }
         }
     }
 

@@ -8,8 +8,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.watch.SessionAccess;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -18,14 +21,13 @@ import org.clusterarium.model.topology.SentinelReports;
 /**
  * Where the nodes of a lab are: where they say.
  *
- * @param all nodes at the moment of asking
- * @param sentinelProcesses likewise; may be left out if each host has an IP address of its own
+ * @param sentinelProcesses at the moment of asking; may be left out if each host has an IP address of its own
  * @param folder ends with the lab
  * @param look polls now
  * @param watching what its Sentinels say; nothing in a cluster
  */
 record LabGuide(
-        Supplier<List<LabNode>> all,
+        Lab lab,
         Supplier<List<LabNode>> sentinelProcesses,
         Path folder,
         Runnable look,
@@ -38,7 +40,7 @@ record LabGuide(
 
     @Override
     public List<NodeAddress> nodes() {
-        return all.get().stream()
+        return lab.nodes().stream()
                 .filter(node -> node.state() == ProcessState.RUNNING)
                 .map(LabNode::address)
                 .toList();
@@ -57,7 +59,7 @@ record LabGuide(
     @Override
     public Map<NodeId, String> hosts() {
         Map<NodeId, String> hosts = new LinkedHashMap<>();
-        all.get().forEach(node -> hosts.put(node.id(), node.host().name()));
+        lab.nodes().forEach(node -> hosts.put(node.id(), node.host().name()));
         sentinelProcesses
                 .get()
                 .forEach(
@@ -67,7 +69,7 @@ record LabGuide(
 
     @Override
     public String hostOf(NodeAddress address) {
-        return LabNode.hostAt(all.get(), address);
+        return LabNode.hostAt(lab.nodes(), address);
     }
 
     @Override
@@ -78,5 +80,16 @@ record LabGuide(
     @Override
     public void refresh() {
         look.run();
+    }
+
+    /** A node that a plan has removed and stopped must not come back with the next boot of its host. */
+    @Override
+    public void finished(Plan plan) {
+        plan.leavingSentinels().forEach(lab::removeNode);
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.Shutdown stopped) {
+                plan.node(stopped.node()).ifPresent(node -> lab.removeNode(node.address()));
+            }
+        }
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayOptions;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
@@ -87,7 +86,7 @@ public final class LabSession implements AutoCloseable {
                         (id, announced) -> announced,
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
-                                replication.look(MemberViews.withoutRemoved(answers)), watched())),
+                                replication.look(MemberViews.withoutRemoved(answers), lab.removed()), watched())),
                 lab::nowMicros,
                 this::surroundings);
         cluster.watchedBy(this::watched);
@@ -98,7 +97,7 @@ public final class LabSession implements AutoCloseable {
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
                 SecretSupplier.NONE,
-                new LabGuide(lab::nodes, lab::sentinels, lab.folder(), this::refresh, this::watched),
+                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched),
                 lab::nowMicros)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
@@ -164,7 +163,14 @@ public final class LabSession implements AutoCloseable {
     }
 
     private SentinelReports watched() {
-        return watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+        SentinelReports told = watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+        List<String> removed =
+                lab.removed().stream().map(NodeAddress::hostAndPort).toList();
+        return new SentinelReports(
+                told.all().stream()
+                        .filter(one -> !removed.contains(one.address().hostAndPort()))
+                        .toList(),
+                told.trials());
     }
 
     /** The deployment to show. */
@@ -196,9 +202,7 @@ public final class LabSession implements AutoCloseable {
     }
 
     private Surroundings surroundings() {
-        List<LabNode> processes =
-                Stream.concat(lab.nodes().stream(), lab.sentinels().stream()).toList();
-        return Surroundings.ofLab(lab.hosts(), processes, probe.report());
+        return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
     }
 
     /** The port of the lab. Each fault causes a poll at once. */
@@ -216,6 +220,16 @@ public final class LabSession implements AutoCloseable {
         @Override
         public CompletionStage<NodeAddress> startNode(String host) {
             return lab.startNode(host);
+        }
+
+        @Override
+        public CompletionStage<NodeAddress> startSentinel(String host) {
+            return lab.startSentinel(host);
+        }
+
+        @Override
+        public CompletionStage<Void> removeNode(NodeAddress node) {
+            return lab.removeNode(node).thenRun(LabSession.this::refresh);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package org.clusterarium.app.servers.survey;
 
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +45,19 @@ public final class JoinCandidates {
         this.watcher = watcher;
         this.routes = routes;
         this.found = found;
+    }
+
+    /**
+     * The nodes of a cluster to be know nothing of each other: each is asked by itself.
+     *
+     * @throws RefusedException if one is not the empty node that the plan was made for
+     */
+    public void requireEmpty(Plan plan) {
+        for (PlannedNode node : plan.nodes()) {
+            if (!ask(routes.reachable(node.address()), known -> node.host()).id().equals(node.id())) {
+                throw new RefusedException(PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+            }
+        }
     }
 
     /** The server as a plan needs it that lets it join the others, for the reasons of {@link #ask(NodeAddress, Function)}. */

@@ -15,6 +15,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -52,6 +53,9 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
         /** Something has changed: look again now. Never blocks. */
         void refresh();
+
+        /** Hears of a plan whose steps are all done. Never blocks. */
+        default void finished(Plan plan) {}
     }
 
     /** Asks all nodes now. Blocks. */

@@ -61,7 +61,8 @@ class OperationOnLabTest {
     void aNewNodeJoinsTakesSlotsAndLeaves() throws LabStartException {
         try (LabSession session = LabSession.start("test", QUICK, Optional.of(OperationOnLabTest::work))) {
             NodeAddress left = joinAndLeave(session.cluster());
-            assertThat(session.addresses()).contains(left);
+            Eventually.isTrue(
+                    "no boot can bring it back", () -> !session.addresses().contains(left));
         }
     }
 
@@ -71,6 +72,54 @@ class OperationOnLabTest {
         try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
             joinAndLeave(done(session.lab()));
         }
+    }
+
+    @Test
+    void aPaceOfSlotsHoldsMovesBackUntilFullSpeedIsChosen() {
+        VirtualLab.Options six = new VirtualLab.Options("test", LabOptions.DEFAULT, 15);
+        try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
+            Operations operations = done(session.lab()).operations().orElseThrow();
+            long began = System.nanoTime();
+
+            done(operations.start(reshard(operations, 200), new OperationPace(0, 10)));
+            Eventually.isTrue("some have moved", () -> well(operations).doneSlots() >= 12);
+
+            int moved = well(operations).doneSlots();
+            assertThat(moved).isLessThanOrEqualTo((int) ((System.nanoTime() - began) / 100_000_000) + 4);
+            operations.setPace(OperationPace.FULL);
+            awaitDone(operations);
+        }
+    }
+
+    @Test
+    void anotherPlanTakesThePlaceOfOneThatHasFailed() {
+        VirtualLab.Options six = new VirtualLab.Options("test", LabOptions.DEFAULT, 16);
+        DataSource broken = (node, sink) -> {
+            sink.write(new byte[] {1, 2, 3});
+            return 3;
+        };
+        try (SimulatedSession session = SimulatedSession.start(
+                six,
+                place -> work(
+                        place, broken, place.guide().ownFolder().orElseThrow().resolve("backups")))) {
+            Operations operations = done(session.lab()).operations().orElseThrow();
+            done(operations.start(BackupPlanner.plan(picture(operations), false), OperationPace.FULL));
+            Eventually.isTrue(
+                    "it fails", () -> operations.current().orElseThrow().state().phase() == OperationPhase.FAILED);
+
+            run(operations, reshard(operations, 10));
+
+            assertThat(done(operations.left())).isEmpty();
+        }
+    }
+
+    private static Plan reshard(Operations operations, int slots) {
+        ClusterPicture now = picture(operations);
+        List<ClusterNode> masters = now.topology().masters();
+        return ReshardPlanner.plan(
+                now,
+                new ReshardRequest.Number(
+                        masters.get(0).id(), slots, List.of(masters.get(1).id())));
     }
 
     /** Between being forgotten and being reset it is killed, and comes back as the member that it was. */

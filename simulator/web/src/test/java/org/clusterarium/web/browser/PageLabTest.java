@@ -55,8 +55,7 @@ class PageLabTest {
 
         assertThat(watched.story(Locale.ENGLISH))
                 .contains("The Sentinels do not know it yet.")
-                .containsSubsequence(
-                        "is the new master.", "The Sentinels agreed that 01:6379 was down", "copies the data");
+                .containsSubsequence("is the new master.", "The Sentinels agreed that A was down", "copies the data");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -14,9 +15,11 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -29,6 +32,15 @@ import org.clusterarium.views.words.Messages;
 
 /** Where the empty node is, and what it shall be in the cluster. The first page asks it whether it could become a member. A lab starts the node itself. */
 public final class AddNodeViewModel extends WizardRequest {
+    /** In the place of a host's name: the lab adds a host. */
+    public static final String NEW_HOST = "+";
+
+    /** What a lab with Sentinels starts. */
+    public enum Kind {
+        SERVER,
+        SENTINEL
+    }
+
     /** What the node shall be. */
     public enum Role {
         MASTER,
@@ -50,56 +62,93 @@ public final class AddNodeViewModel extends WizardRequest {
     private final BooleanProperty rebalance = new SimpleBooleanProperty(true);
     private final NodeChoice master = new NodeChoice(Optional.empty());
     private final AddressWords addresses;
+    private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.SERVER);
+    private final BooleanProperty isWatchedLab = new SimpleBooleanProperty();
+    private final Optional<String> wantedHost;
+    private Optional<LabHosts> lab = Optional.empty();
     private Optional<EmptyNode> candidate = Optional.empty();
+    private Optional<NodeAddress> sentinel = Optional.empty();
 
-    public AddNodeViewModel(Locale language) {
+    /** @param wantedHost the host of a lab that the person pointed at, or {@link #NEW_HOST} */
+    public AddNodeViewModel(Optional<String> wantedHost, Locale language) {
         super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
         addresses = new AddressWords(language);
-        watch(() -> candidate = Optional.empty(), address, source, host);
+        this.wantedHost = wantedHost;
+        watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
         remember(role, Role::valueOf);
+    }
+
+    private void forgetNode() {
+        candidate = Optional.empty();
+        sentinel = Optional.empty();
     }
 
     @Override
     protected void fill(WizardSubject looked) {
         master.offer(looked.homes());
-        if (hosts.get().isEmpty()) {
-            hosts.set(labHosts(looked).map(LabHosts::names).orElse(List.of()));
-            hosts.get().stream().findFirst().ifPresent(emptiest -> {
-                host.set(emptiest);
-                source.set(Source.JAVA_NODE);
-            });
+        if (lab.isEmpty()) {
+            lab = looked.lab().map(port -> new LabHosts(port, looked.picture().topology(), looked.hosts()));
+            lab.ifPresent(this::offer);
         }
+        isWatchedLab.set(!looked.labSentinels().isEmpty());
         if (!roles().contains(role.get())) {
             role.set(Role.REPLICA_OF_POOREST);
         }
     }
 
+    private void offer(LabHosts known) {
+        hosts.set(known.names());
+        host.set(wantedHost
+                .map(name -> name.equals(NEW_HOST) ? known.next() : name)
+                .filter(hosts.get()::contains)
+                .orElse(hosts.get().getFirst()));
+        source.set(Source.JAVA_NODE);
+    }
+
     @Override
     protected CompletionStage<Void> leave() {
-        WizardSubject looked = subject().orElseThrow();
         CompletionStage<NodeAddress> place = source.get() == Source.JAVA_NODE
-                ? labHosts(looked).orElseThrow().emptyNode(host.get())
+                ? lab.orElseThrow().emptyNode(place())
                 : CompletableFuture.completedFuture(addresses.one(address.get()));
+        return isSentinel()
+                ? take(place, found -> sentinel = Optional.of(found))
+                : take(
+                        place.thenCompose(subject().orElseThrow().operations()::candidate),
+                        found -> candidate = Optional.of(found));
+    }
+
+    /** Takes an answer, unless the person has chosen something else meanwhile. */
+    private <T> CompletionStage<Void> take(CompletionStage<T> answer, Consumer<T> taker) {
         List<Object> asked = choices();
-        return place.thenCompose(looked.operations()::candidate).thenAccept(found -> {
+        return answer.thenAccept(found -> {
             if (asked.equals(choices())) {
-                candidate = Optional.of(found);
+                taker.accept(found);
                 changed();
             }
         });
     }
 
     private List<Object> choices() {
-        return List.of(source.get(), host.get(), address.get());
+        return List.of(source.get(), place(), address.get());
     }
 
-    private static Optional<LabHosts> labHosts(WizardSubject looked) {
-        return looked.lab().map(lab -> new LabHosts(lab, looked.picture().topology()));
+    private LabHosts.Place place() {
+        return new LabHosts.Place(host.get(), isSentinel());
+    }
+
+    @Override
+    protected void closed(boolean isStaged) {
+        boolean isNeeded = isStaged && source.get() == Source.JAVA_NODE;
+        lab.ifPresent(known -> known.removeAllBut(isNeeded ? Optional.of(place()) : Optional.empty()));
     }
 
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+        if (sentinel.isPresent()) {
+            NodeAddress started = sentinel.get();
+            return planned(() -> SentinelPlanner.add(looked.picture(), started));
+        }
         if (candidate.isEmpty()) {
             return source.get() == Source.JAVA_NODE
                     ? () -> new WizardDraft.Missing(texts().get("missing.host"))
@@ -133,11 +182,30 @@ public final class AddNodeViewModel extends WizardRequest {
         return hasShards ? List.of(Role.values()) : List.of(Role.REPLICA_OF_POOREST, Role.REPLICA_OF_CHOSEN);
     }
 
+    public ObjectProperty<Kind> kind() {
+        return kind;
+    }
+
+    /** Whether {@link #kind()} can be chosen: a lab with Sentinels starts the node. */
+    public ObservableValue<Boolean> hasKinds() {
+        return isWatchedLab.and(source.isEqualTo(Source.JAVA_NODE));
+    }
+
+    /** Whether the new node is a Sentinel, which has no further choices. */
+    public boolean isSentinel() {
+        return source.get() == Source.JAVA_NODE && kind.get() == Kind.SENTINEL;
+    }
+
+    /** How one of {@link #hosts()} is shown. */
+    public String hostLabel(String name) {
+        return lab.filter(known -> known.next().equals(name)).isPresent() ? texts().get("host.new", name) : name;
+    }
+
     public ObjectProperty<Source> source() {
         return source;
     }
 
-    /** The hosts on which a lab can start the node; none for real servers. */
+    /** The hosts on which a lab can start the node, and a new one; none for real servers. */
     public ReadOnlyObjectProperty<List<String>> hosts() {
         return hosts.getReadOnlyProperty();
     }

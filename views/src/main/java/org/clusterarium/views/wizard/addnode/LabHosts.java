@@ -1,43 +1,78 @@
 package org.clusterarium.views.wizard.addnode;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/**
- * The hosts of a lab or a simulation, as places for a further Java node.
- *
- * @param members the nodes that belong to the deployment
- */
-record LabHosts(Lab lab, ClusterTopology members) {
-    /** The hosts that run, those with the fewest members first. */
-    List<String> names() {
-        Map<String, Long> load = running()
-                .collect(Collectors.groupingBy(
-                        node -> node.host().name(), Collectors.filtering(this::isMember, Collectors.counting())));
-        return load.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue()
-                        .thenComparing(Map.Entry::getKey, Comparator.naturalOrder()))
-                .map(Map.Entry::getKey)
-                .toList();
+/** The hosts of a lab or a simulation, as places for a further Java node, and the nodes that one wizard has started there. */
+final class LabHosts {
+    private final Lab lab;
+    private final ClusterTopology members;
+    private final List<HostStatus> hosts;
+    private final Map<Place, CompletableFuture<NodeAddress>> started = new LinkedHashMap<>();
+
+    /** Where which kind of node shall run. */
+    record Place(String host, boolean isSentinel) {}
+
+    /** @param members the nodes that belong to the deployment */
+    LabHosts(Lab lab, ClusterTopology members, List<HostStatus> hosts) {
+        this.lab = lab;
+        this.members = members;
+        this.hosts = List.copyOf(hosts);
     }
 
-    /** An empty node on this host. A wizard that was cancelled may have left one; otherwise the lab starts it. */
-    CompletionStage<NodeAddress> emptyNode(String host) {
+    /** The hosts that run, those with the fewest members first, and then a new one. */
+    List<String> names() {
+        Stream<String> running = hosts.stream()
+                .filter(LabHosts::canStartNodes)
+                .sorted(Comparator.comparingInt(host -> host.nodes().size()))
+                .map(host -> host.host().name());
+        return Stream.concat(running, Stream.of(next())).toList();
+    }
+
+    /** The state of a host without any process is unknown, and so is that of the user's own servers, whose host has no name. */
+    private static boolean canStartNodes(HostStatus status) {
+        boolean isEmpty = status.nodes().isEmpty()
+                && !status.host().name().equals(status.host().address());
+        return status.state() == ProcessState.RUNNING || (status.state() == ProcessState.UNKNOWN && isEmpty);
+    }
+
+    /** The name of the new host. */
+    String next() {
+        return Lab.nextHost(hosts.stream().map(HostStatus::host).toList());
+    }
+
+    /** An empty node at this place. A plan that was not applied may have left one; otherwise the lab starts it. */
+    CompletionStage<NodeAddress> emptyNode(Place place) {
+        started.values().removeIf(CompletableFuture::isCompletedExceptionally);
         return running()
-                .filter(node -> node.host().name().equals(host) && !isMember(node))
+                .filter(node -> !place.isSentinel() && node.host().name().equals(place.host()) && !isMember(node))
                 .findFirst()
-                .<CompletionStage<NodeAddress>>map(idle -> CompletableFuture.completedFuture(idle.address()))
-                .orElseGet(() -> lab.startNode(host));
+                .map(idle -> CompletableFuture.completedFuture(idle.address()))
+                .orElseGet(() -> started.computeIfAbsent(place, this::start));
+    }
+
+    private CompletableFuture<NodeAddress> start(Place place) {
+        return (place.isSentinel() ? lab.startSentinel(place.host()) : lab.startNode(place.host()))
+                .toCompletableFuture();
+    }
+
+    /** Ends the nodes that were started here, also those that are still starting. */
+    void removeAllBut(Optional<Place> kept) {
+        kept.ifPresent(started::remove);
+        started.values().forEach(node -> node.thenCompose(lab::removeNode));
+        started.clear();
     }
 
     private Stream<LabNode> running() {

@@ -20,6 +20,9 @@ import org.clusterarium.views.wizard.restore.RestoreViewModel;
 
 /** Makes the request of every wizard. {@link WizardForms} makes its pages. */
 public final class WizardCatalog {
+    /** In the place of a host's name: {@link WizardKind#ADD_NODE} begins with a new host. */
+    public static final String NEW_HOST = AddNodeViewModel.NEW_HOST;
+
     private WizardCatalog() {}
 
     /**
@@ -32,7 +35,7 @@ public final class WizardCatalog {
             WizardKind kind, Optional<NodeId> node, Optional<String> host, Locale language) {
         return switch (kind) {
             case CREATE -> creation(List.of(), language);
-            case ADD_NODE -> new AddNodeViewModel(language);
+            case ADD_NODE -> new AddNodeViewModel(host, language);
             case REMOVE_NODE -> new RemoveNodeViewModel(node, language);
             case RESHARD -> new ReshardViewModel(node, language);
             case REBALANCE -> new RebalanceViewModel(language);

@@ -97,6 +97,10 @@ public final class WizardForms {
             addNodeSource(request);
             return;
         }
+        if (request.isSentinel()) {
+            form.sentence("explain.sentinel");
+            return;
+        }
         form.choice("role", request.roles(), request.role());
         form.check("rebalance", request.rebalance());
         form.whenever("rebalance", request.role().map(AddNodeViewModel.Role.MASTER::equals));
@@ -107,8 +111,11 @@ public final class WizardForms {
     private void addNodeSource(AddNodeViewModel request) {
         form.choice("source", List.of(AddNodeViewModel.Source.values()), request.source());
         form.whenever("source", request.hosts().map(hosts -> !hosts.isEmpty()));
+        form.choice("kind", List.of(AddNodeViewModel.Kind.values()), request.kind());
+        form.whenever("kind", request.hasKinds());
         ComboBox<String> host = form.add("host", new ComboBox<>());
         host.setMaxWidth(Double.MAX_VALUE);
+        host.setConverter(Parts.names(request::hostLabel));
         request.hosts().subscribe(names -> host.getItems().setAll(names));
         host.valueProperty().bindBidirectional(request.host());
         form.text("address", request.address());
@@ -127,6 +134,8 @@ public final class WizardForms {
         form.check("hardReset", request.hardReset());
         form.whenever("hardReset", request.resettable());
         form.check("shutdown", request.shutdown());
+        form.whenever("shutdown", request.isSentinel().map(isSentinel -> !isSentinel));
+        form.sentence("explain.sentinel", request.isSentinel());
     }
 
     private void reshard(ReshardViewModel request) {

@@ -5,8 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.operation.OperationProgress;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -70,13 +68,8 @@ public final class WizardGate {
     private Optional<String> running() {
         return moment.operations()
                 .flatMap(Operations::current)
-                .filter(WizardGate::isUnderWay)
+                .filter(progress -> progress.state().isUnderWay())
                 .map(any -> texts.get("obstacle.running"));
-    }
-
-    private static boolean isUnderWay(OperationProgress progress) {
-        OperationPhase phase = progress.state().phase();
-        return phase != OperationPhase.DONE && phase != OperationPhase.CANCELLED;
     }
 
     private Optional<String> missing(WizardKind kind) {

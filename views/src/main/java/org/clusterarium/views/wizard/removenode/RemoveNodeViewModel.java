@@ -4,17 +4,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.NodeOption;
 import org.clusterarium.views.wizard.WizardDraft;
@@ -52,7 +56,9 @@ public final class RemoveNodeViewModel extends WizardRequest {
             // the lab has started the node, so it also ends it
             shutdown.set(true);
         }
-        node.offer(looked.nodes(any -> hasBus || !any.isMaster()));
+        node.offer(Stream.concat(
+                        looked.nodes(any -> hasBus || !any.isMaster()).stream(), looked.labSentinels().stream())
+                .toList());
     }
 
     @Override
@@ -61,8 +67,24 @@ public final class RemoveNodeViewModel extends WizardRequest {
         if (chosen == null) {
             return missing();
         }
+        Optional<SentinelReport> sentinel = sentinel(chosen);
+        if (sentinel.isPresent()) {
+            return planned(() -> SentinelPlanner.retire(looked.picture(), sentinel.get()));
+        }
         RemoveNodeRequest request = new RemoveNodeRequest(chosen.id(), measure.get(), hardReset.get(), shutdown.get());
         return planned(() -> RemoveNodePlanner.plan(looked.picture(), request));
+    }
+
+    private Optional<SentinelReport> sentinel(NodeOption option) {
+        return subject().stream()
+                .flatMap(looked -> looked.picture().watching().reports().all().stream())
+                .filter(one -> one.key().equals(option.id()))
+                .findFirst();
+    }
+
+    /** Whether the chosen node is a Sentinel, which the lab always stops. */
+    public ObservableValue<Boolean> isSentinel() {
+        return node.value().map(option -> sentinel(option).isPresent()).orElse(false);
     }
 
     @Override

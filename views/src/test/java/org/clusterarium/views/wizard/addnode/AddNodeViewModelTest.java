@@ -3,6 +3,7 @@ package org.clusterarium.views.wizard.addnode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
+import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -10,6 +11,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.WizardBench;
+import org.clusterarium.views.wizard.catalog.WizardCatalog;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +44,7 @@ class AddNodeViewModelTest {
 
     @Test
     void aLabProposesAJavaNodeAndTellsWhyItCannotStartOne() {
-        AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
+        AddNodeViewModel request = bench.open(new AddNodeViewModel(Optional.empty(), Locale.ENGLISH));
         assertThat(request.source().get()).isEqualTo(AddNodeViewModel.Source.JAVA_NODE);
         assertThat(request.hosts().get())
                 .contains("host01", "host03")
@@ -51,6 +53,19 @@ class AddNodeViewModelTest {
         bench.frame().next();
 
         assertThat(bench.problem()).isEqualTo("host: This lab starts no further nodes");
+    }
+
+    @Test
+    void theHostThatThePersonPointedAtIsChosen() {
+        assertThat(openAt("host02").host().get()).isEqualTo("host02");
+
+        AddNodeViewModel request = openAt(WizardCatalog.NEW_HOST);
+        assertThat(request.hostLabel(request.host().get())).isEqualTo("A new host (host04)");
+    }
+
+    private AddNodeViewModel openAt(String host) {
+        return bench.open((AddNodeViewModel)
+                WizardCatalog.request(WizardKind.ADD_NODE, Optional.empty(), Optional.of(host), Locale.ENGLISH));
     }
 
     @Test

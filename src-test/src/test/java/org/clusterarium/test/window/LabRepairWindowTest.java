@@ -1,0 +1,92 @@
+package org.clusterarium.test.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import javafx.scene.control.Button;
+import org.clusterarium.app.window.OwnLabs;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.test.server.Await;
+import org.clusterarium.views.words.NodeNames;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** After a failover, one click brings a lab back to where it began. */
+@Tag("slow")
+class LabRepairWindowTest {
+    private static final int PATIENCE_SECONDS = 180;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER, false", "SENTINELS, true"})
+    void repairEverythingMakesTheFirstMasterAMasterAgain(NewLab.Kind kind, boolean isSimulated) {
+        boolean isCluster = kind == NewLab.Kind.CLUSTER;
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(kind, isSimulated, 3, isCluster ? 3 : 1, 1, isCluster ? 0 : 3, 5_000, 42));
+            awaitMaster(window, "A");
+            Deployment lab =
+                    window.get(() -> window.window().moment().deployment().get().orElseThrow());
+            lab.lab().orElseThrow().inject(new Fault.KillHost("host01"));
+            awaitMaster(window, "A2");
+
+            window.press("healAll");
+
+            Await.until("the failover is done", PATIENCE_SECONDS, () -> window.isShown("operation-close"));
+            assertThat(window.text("operation-phase")).contains("DONE");
+            awaitMaster(window, "A");
+            window.picture("lab-repaired-" + kind);
+        }
+    }
+
+    @Test
+    void theFindingAboutThePlacementOpensTheWizardThatRepairsIt() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 2_000, 42));
+            awaitMaster(window, "A");
+            Lab lab = window.get(() -> window.window()
+                    .moment()
+                    .deployment()
+                    .get()
+                    .flatMap(Deployment::lab)
+                    .orElseThrow());
+            lab.inject(new Fault.KillHost("host01"));
+            awaitMaster(window, "A2");
+            lab.inject(new Fault.BootHost("host01"));
+            window.awaitText("doctor", "2 of 3 masters are on host0");
+            Await.until(
+                    "one finding is left",
+                    PATIENCE_SECONDS,
+                    () -> window.get(() -> window.find(".doctor-card").size() == 1));
+            window.picture("lab-finding-button");
+
+            window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
+
+            window.awaitText("wizard-title", "Failover");
+        }
+    }
+
+    private static void awaitMaster(ConnectedWindow window, String name) {
+        Await.until(
+                name + " is a master",
+                PATIENCE_SECONDS,
+                () -> window.get(() -> {
+                    DeploymentSnapshot now = window.window().moment().snapshot().get();
+                    return now.topology().masters().stream()
+                            .anyMatch(
+                                    master -> NodeNames.of(now).of(master.id()).equals(name));
+                }));
+    }
+}

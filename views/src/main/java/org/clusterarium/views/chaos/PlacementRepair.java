@@ -1,0 +1,104 @@
+package org.clusterarium.views.chaos;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.util.Subscription;
+import org.clusterarium.model.check.Completeness;
+import org.clusterarium.model.check.Light;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.LabNames;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.moment.MomentViewModel;
+
+/** The last part of a lab's repair: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
+final class PlacementRepair {
+    private final MomentViewModel moment;
+    private final Executor windowThread;
+    private final Consumer<Throwable> onFailure;
+    private Subscription waiting = Subscription.EMPTY;
+
+    /** @param onFailure told on the window's thread why the failovers could not begin */
+    PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
+        this.moment = moment;
+        this.windowThread = windowThread;
+        this.onFailure = onFailure;
+    }
+
+    /** Replicas that began as masters, and whose master did not; at most one of each shard. */
+    static List<NodeId> displaced(DeploymentSnapshot snapshot) {
+        LabNames names = new LabNames(snapshot.hosts());
+        Map<NodeId, NodeId> byMaster = new LinkedHashMap<>();
+        for (ClusterNode node : snapshot.topology().nodes()) {
+            node.masterId()
+                    .filter(master -> names.beganAsMaster(node.id()) && !names.beganAsMaster(master))
+                    .ifPresent(master -> byMaster.putIfAbsent(master, node.id()));
+        }
+        return List.copyOf(byMaster.values());
+    }
+
+    /** Waits for the nodes of the lab that is shown, until another deployment is shown. */
+    void begin() {
+        cancel();
+        waiting = Subscription.combine(
+                moment.deployment().subscribe((before, after) -> cancel()),
+                moment.snapshot().subscribe((before, now) -> consider(now)));
+    }
+
+    void cancel() {
+        waiting.unsubscribe();
+        waiting = Subscription.EMPTY;
+    }
+
+    private void consider(DeploymentSnapshot now) {
+        Operations operations = moment.operations().orElse(null);
+        if (operations == null || !moment.live().get() || !isSettled(now)) {
+            return;
+        }
+        List<NodeId> heirs = displaced(now);
+        boolean isBusy =
+                operations.current().filter(last -> last.state().isUnderWay()).isPresent();
+        if (isBusy || !heirs.stream().allMatch(heir -> sentinelsWouldPromote(now, heir))) {
+            return;
+        }
+        cancel();
+        if (!heirs.isEmpty()) {
+            operations
+                    .survey(Set.of())
+                    .thenCompose(seen ->
+                            operations.start(MaintenancePlanner.failBack(seen.picture(), heirs), OperationPace.FULL))
+                    .whenComplete((begun, failure) -> {
+                        if (failure != null) {
+                            windowThread.execute(() -> onFailure.accept(failure));
+                        }
+                    });
+        }
+    }
+
+    private static boolean isSettled(DeploymentSnapshot now) {
+        return Completeness.isWhole(now)
+                && now.topology().nodes().stream()
+                        .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL))
+                && Light.of(now, now.timeMicros()).stream()
+                        .allMatch(light ->
+                                light.answer() == Light.Answer.YES || light.question() == Light.Question.WRITES_KEPT);
+    }
+
+    /** Sentinels learn that a server is a fit replica some seconds after it has become one. */
+    private static boolean sentinelsWouldPromote(DeploymentSnapshot now, NodeId heir) {
+        return now.topology().node(heir).flatMap(node -> now.sentinels().nameOf(node.address())).stream()
+                .flatMap(name -> now.sentinels().opinions(name).stream())
+                .allMatch(opinion -> opinion.master().heirs().stream()
+                        .anyMatch(replica ->
+                                AddressId.of(replica.instance().address()).equals(heir)));
+    }
+}
