@@ -1,51 +1,178 @@
 package org.clusterarium.screenshots;
 
+import java.awt.BasicStroke;
+import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.Polygon;
+import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import org.clusterarium.app.operation.run.OperationService;
+import org.clusterarium.app.servers.lab.SimulatedSession;
 import org.clusterarium.app.window.FramePng;
 import org.clusterarium.app.window.Gif;
-import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.lesson.FailoverScript;
+import org.clusterarium.model.check.Completeness;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.screenshots.scene.PicturedLab;
-import org.clusterarium.screenshots.scene.Scenes;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.theme.Theme;
+import org.clusterarium.views.topology.TopologyView;
 
-/** The moving picture of a failover: the real window on a lab whose clock goes on by the same step before each frame. */
+/**
+ * The moving picture of the README: a mouse works in the real window, on a simulation whose clock goes on by the same step before each frame. It drags
+ * slots, kills a host, and repairs the lab.
+ */
 final class Film {
     static final String FILE_NAME = "failover.gif";
 
-    private static final Picture OPENING =
-            new Picture("failover", Scenes.HEALTHY, 1280, 800, Theme.DARK, Locale.ENGLISH, 42);
-    private static final long FRAME_MICROS = 150_000;
-    private static final int FRAME_CENTIS = 15;
-    private static final int BEFORE = 6;
-    private static final int AFTER = 54;
+    private static final LabOptions SHAPE = new LabOptions(3, 3, 1, 7000, 3_000);
+    private static final long FRAME_MICROS = 120_000;
+    private static final int FRAME_CENTIS = 12;
     /** The last frame stands long enough to be read. */
     private static final int LAST_CENTIS = 400;
 
-    private Film() {}
+    private static final int MAX_FRAMES = 600;
+    private static final int WAY_FRAMES = 7;
+
+    private final VirtualLab lab;
+    private final Painter painter;
+    private final Robot mouse;
+    private final List<BufferedImage> frames = new ArrayList<>();
+    private Point2D pointer = new Point2D(640, 110);
+
+    private Film(VirtualLab lab, Painter painter) {
+        this.lab = lab;
+        this.painter = painter;
+        mouse = painter.ask(view -> new Robot());
+    }
 
     /** Plays it once and writes it down. */
     static void shoot(Path folder) throws IOException {
-        List<BufferedImage> frames = new ArrayList<>();
-        try (Painter painter = Painter.open(OPENING)) {
-            VirtualLab lab = ((PicturedLab) painter.deployment()).played();
-            painter.still();
-            for (int frame = 0; frame < BEFORE + AFTER; frame++) {
-                if (frame == BEFORE) {
-                    lab.inject(new Fault.KillHost(FailoverScript.VICTIM))
-                            .toCompletableFuture()
-                            .join();
-                }
-                lab.runFor(FRAME_MICROS);
-                frames.add(FramePng.opaque(painter.still()));
+        try (SimulatedSession session =
+                SimulatedSession.start(new VirtualLab.Options("three hosts", SHAPE, 42), OperationService::onLab)) {
+            VirtualLab lab = session.lab().toCompletableFuture().join();
+            try (Painter painter = Painter.open(new Picture(
+                    "failover", (seed, language) -> new PicturedLab(lab), 1280, 720, Theme.DARK, Locale.ENGLISH, 42))) {
+                Film film = new Film(lab, painter);
+                film.play();
+                Gif.write(film.frames::get, film.frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
             }
         }
-        Gif.write(frames::get, frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
+    }
+
+    private void play() {
+        until(() -> says("#health-state", "Healthy"));
+        frames.clear();
+        hold(12);
+        moveTo(inPicture(picture -> picture.placeOf(4_700)));
+        act(() -> mouse.mousePress(MouseButton.PRIMARY));
+        moveTo(inPicture(picture -> picture.placeOf(5_460)));
+        moveTo(inPicture(picture -> picture.scene().ownerOf(HashSlot.COUNT - 1).flatMap(picture::placeOf)));
+        hold(4);
+        act(() -> mouse.mouseRelease(MouseButton.PRIMARY));
+        hold(10);
+        click("#operation-apply");
+        until(() -> says("#operation-phase", "DONE"));
+        click("#operation-close");
+        click("#picture-kill-host02");
+        until(() -> lab.happened(TraceEvent.Promoted.class));
+        hold(26);
+        click("#heal-all");
+        until(() -> says("#health-state", "Healthy")
+                && says("#operation-phase", "DONE")
+                && Completeness.isWhole(lab.latest()));
+        click("#operation-close");
+        hold(12);
+    }
+
+    private boolean says(String selector, String word) {
+        return painter.ask(view -> view.lookup(selector) instanceof Labeled label
+                && label.getText().startsWith(word));
+    }
+
+    private Point2D inPicture(Function<TopologyView, Optional<Point2D>> place) {
+        return painter.ask(
+                view -> place.apply((TopologyView) view.lookup("#picture")).orElseThrow());
+    }
+
+    private void click(String selector) {
+        until(() -> painter.ask(view -> view.lookup(selector) instanceof Node button && !button.isDisabled()));
+        moveTo(painter.ask(view -> {
+            Bounds bounds =
+                    view.lookup(selector).localToScreen(view.lookup(selector).getLayoutBounds());
+            return new Point2D(bounds.getCenterX(), bounds.getCenterY());
+        }));
+        act(() -> mouse.mouseClick(MouseButton.PRIMARY));
+    }
+
+    private void moveTo(Point2D target) {
+        Point2D from = pointer;
+        for (int step = 1; step <= WAY_FRAMES; step++) {
+            pointer = from.interpolate(target, step / (double) WAY_FRAMES);
+            act(() -> mouse.mouseMove(pointer));
+        }
+    }
+
+    private void act(Runnable move) {
+        painter.ask(view -> {
+            move.run();
+            return view;
+        });
+        frame();
+    }
+
+    private void hold(int count) {
+        IntStream.range(0, count).forEach(any -> frame());
+    }
+
+    private void until(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            frame();
+        }
+    }
+
+    private void frame() {
+        if (frames.size() > MAX_FRAMES) {
+            throw new IllegalStateException("The film waits for something that does not happen");
+        }
+        long next = lab.nowMicros() + FRAME_MICROS;
+        lab.clock().orElseThrow().runTo(next);
+        while (lab.nowMicros() < next) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        BufferedImage image = FramePng.opaque(painter.after(FRAME_MICROS));
+        drawPointer(image, painter.ask(view -> view.screenToLocal(pointer)));
+        frames.add(image);
+    }
+
+    /** A picture of a window does not show the mouse. */
+    private static void drawPointer(BufferedImage image, Point2D at) {
+        Polygon arrow = new Polygon(new int[] {0, 0, 5, 9, 12, 8, 15}, new int[] {0, 21, 16, 24, 22, 15, 15}, 7);
+        Graphics2D graphics = image.createGraphics();
+        graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+        graphics.translate(at.getX(), at.getY());
+        graphics.setColor(Color.WHITE);
+        graphics.fill(arrow);
+        graphics.setColor(Color.BLACK);
+        graphics.setStroke(new BasicStroke(1.2f));
+        graphics.draw(arrow);
+        graphics.dispose();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.scene.Node;
@@ -29,13 +30,11 @@ final class Painter implements AutoCloseable {
     private static final long SETTLING_MICROS = 5_000_000;
 
     private final Picture picture;
-    private final Deployment deployment;
     private final Stage stage;
     private final WindowView view;
 
-    private Painter(Picture picture, Deployment deployment, Stage stage, WindowView view) {
+    private Painter(Picture picture, Stage stage, WindowView view) {
         this.picture = picture;
-        this.deployment = deployment;
         this.stage = stage;
         this.view = view;
     }
@@ -64,7 +63,7 @@ final class Painter implements AutoCloseable {
      */
     static WritableImage paint(Picture picture) {
         try (Painter painter = open(picture)) {
-            painter.settle();
+            painter.after(SETTLING_MICROS);
             WritableImage image = painter.still();
             List<String> faint = painter.faintTexts(image);
             if (!faint.isEmpty()) {
@@ -87,23 +86,25 @@ final class Painter implements AutoCloseable {
             Stage stage = new Stage();
             stage.setScene(new Scene(view, picture.width(), picture.height()));
             stage.show();
-            Painter painter = new Painter(picture, deployment, stage, view);
+            Painter painter = new Painter(picture, stage, view);
             painter.draw();
             picture.scene().act(view, deployment);
             return painter;
         });
     }
 
-    private void settle() {
-        onFx(() -> {
-            view.renderFrame(SETTLING_MICROS);
-            return view;
-        });
-        nextPulse();
+    /** Asks the window something, or does something with it, on its thread. */
+    <T> T ask(Function<WindowView, T> question) {
+        return onFx(() -> question.apply(view));
     }
 
-    Deployment deployment() {
-        return deployment;
+    /** What the window shows so many microseconds later, whether anything moves or not. */
+    WritableImage after(long micros) {
+        onFx(() -> {
+            view.renderFrame(micros);
+            return view;
+        });
+        return nextPulse();
     }
 
     /** What the window shows once nothing in it moves any more. */

@@ -93,7 +93,8 @@ final class WindowJob {
                 FleetWatch fleet = new FleetWatch(connections::allowance)) {
             fleet.onStatus(connections::record);
             fleet.onStatus(notifications::note);
-            ProgramActions program = new ProgramActions(ProductVersion.lines(), lifecycle::start, host::close);
+            ProgramActions program =
+                    new ProgramActions(ProductVersion.lines(), lifecycle::start, new Showcase(), host::close);
             window.onWindowThread(labs::install);
             window.onWindowThread(() -> judgeAll(window, fleet));
             window.onWindowThread(() -> window.program().set(Optional.of(program)));

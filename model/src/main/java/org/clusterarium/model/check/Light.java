@@ -2,7 +2,7 @@ package org.clusterarium.model.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
@@ -12,16 +12,9 @@ import org.clusterarium.model.topology.HashSlot;
  * A question about a deployment that a class asks in every experiment, and its answer at a moment.
  *
  * @param figure what is missing: slots without a master that answers, slots of several masters, masters that take writes though there should be fewer, writes
- *     that were lost, microseconds of the present outage; 0 if
- *     all is well
- * @param isPartial whether only some writes fail; the figure then tells of the oldest outage, and otherwise how long no slot has taken a write
+ *     that were lost; otherwise 0
  */
-public record Light(Question question, Answer answer, long figure, boolean isPartial) {
-    /** An answer about the whole deployment. */
-    public Light(Question question, Answer answer, long figure) {
-        this(question, answer, figure, false);
-    }
-
+public record Light(Question question, Answer answer, long figure) {
     public enum Question {
         /** Whether every slot is served, or every group of servers has a master. */
         SERVED,
@@ -48,7 +41,7 @@ public record Light(Question question, Answer answer, long figure, boolean isPar
     }
 
     /** The answers that can be given about this deployment, in the order of the questions. */
-    public static List<Light> of(DeploymentSnapshot snapshot, long nowMicros) {
+    public static List<Light> of(DeploymentSnapshot snapshot) {
         List<Light> lights = new ArrayList<>();
         if (snapshot.topology().has(Capability.SLOTS)) {
             int missing = HashSlot.COUNT - snapshot.health().coveredSlots().size();
@@ -64,9 +57,21 @@ public record Light(Question question, Answer answer, long figure, boolean isPar
             lights.add(new Light(Question.SOLE_MASTER, sole, isSplit ? answeringMasters(snapshot) : 0));
         }
         if (!snapshot.probe().equals(ProbeReport.NONE)) {
-            addWrites(snapshot, nowMicros, lights);
+            addWrites(snapshot, lights);
         }
         return lights;
+    }
+
+    /** How many acknowledged writes are gone. Empty until the client has looked for them in a deployment that is whole again. */
+    public static OptionalLong lostWrites(DeploymentSnapshot snapshot) {
+        // the other answers take long for many nodes
+        if (snapshot.probe().lost().isEmpty() || snapshot.probe().isDown()) {
+            return OptionalLong.empty();
+        }
+        return of(snapshot).stream()
+                .filter(light -> light.question() == Question.WRITES_KEPT && light.answer() != Answer.UNKNOWN)
+                .mapToLong(Light::figure)
+                .findFirst();
     }
 
     /** Whether the Sentinels have replaced a master that still takes writes. */
@@ -81,7 +86,7 @@ public record Light(Question question, Answer answer, long figure, boolean isPar
                 .count();
     }
 
-    private static void addWrites(DeploymentSnapshot snapshot, long nowMicros, List<Light> lights) {
+    private static void addWrites(DeploymentSnapshot snapshot, List<Light> lights) {
         ProbeReport probe = snapshot.probe();
         // what an earlier check found says nothing while slots are away again, or while a master that was replaced
         // still takes writes
@@ -93,18 +98,6 @@ public record Light(Question question, Answer answer, long figure, boolean isPar
         if (isKnown || !isWhole || !probe.outages().isEmpty()) {
             lights.add(new Light(Question.WRITES_KEPT, isKnown ? Answer.of(lost == 0) : Answer.UNKNOWN, lost));
         }
-        lights.add(takesWrites(probe, nowMicros));
-    }
-
-    private static Light takesWrites(ProbeReport probe, long nowMicros) {
-        List<ProbeReport.Outage> open =
-                probe.outages().stream().filter(one -> one.toMicros().isEmpty()).toList();
-        if (open.isEmpty()) {
-            return new Light(Question.TAKES_WRITES, Answer.YES, 0);
-        }
-        boolean isPartial = open.stream().mapToInt(one -> one.slots().size()).sum() < HashSlot.COUNT;
-        LongStream starts = open.stream().mapToLong(ProbeReport.Outage::fromMicros);
-        long sinceMicros = (isPartial ? starts.min() : starts.max()).orElseThrow();
-        return new Light(Question.TAKES_WRITES, Answer.NO, Math.max(0, nowMicros - sinceMicros), isPartial);
+        lights.add(new Light(Question.TAKES_WRITES, Answer.of(!probe.isDown()), 0));
     }
 }

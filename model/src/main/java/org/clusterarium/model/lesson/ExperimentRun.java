@@ -173,9 +173,8 @@ public final class ExperimentRun {
 
     private boolean holds(Condition condition, DeploymentSnapshot now, Timeline timeline, long nowMicros) {
         boolean isNews = now.timeMicros() >= actedMicros + NEWS_MICROS;
-        boolean holds = isNews
-                && condition.holds(
-                        new Condition.Sight(now, timeline, actedMicros, nowMicros, Light.of(now, nowMicros)));
+        boolean holds =
+                isNews && condition.holds(new Condition.Sight(now, timeline, actedMicros, nowMicros, Light.of(now)));
         if (!holds) {
             holdsSinceMicros = Long.MAX_VALUE;
             return false;
@@ -211,11 +210,7 @@ public final class ExperimentRun {
     public Result result(DeploymentSnapshot now, long nowMicros) {
         ProbeReport probe = end.map(End::probe).orElse(now.probe());
         long until = end.map(End::micros).orElse(nowMicros);
-        OptionalLong lost = Light.of(now, nowMicros).stream()
-                .filter(light -> light.question() == Light.Question.WRITES_KEPT)
-                .filter(light -> light.answer() != Light.Answer.UNKNOWN)
-                .mapToLong(Light::figure)
-                .findFirst();
+        OptionalLong lost = Light.lostWrites(now);
         long longest = probe.longestOutage(startMicros, until);
         return new Result(
                 longest, probe.isDown(), probe.refused() - before.refused(), lost, isEverywhere(probe, longest, until));

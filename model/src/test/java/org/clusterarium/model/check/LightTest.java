@@ -62,7 +62,7 @@ class LightTest {
 
     @Test
     void twoMastersOfTheSameSlotsAreTold() {
-        List<Light> lights = Light.of(claims(ALL, new SlotRange(0, 99), ProbeReport.NONE), 0);
+        List<Light> lights = Light.of(claims(ALL, new SlotRange(0, 99), ProbeReport.NONE));
 
         assertThat(lights)
                 .extracting(Light::question, Light::answer, Light::figure)
@@ -77,7 +77,7 @@ class LightTest {
         DeploymentSnapshot silent = new DeploymentSnapshot(
                 1_000_000, topology(ONE, ALL), List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 
-        assertThat(Light.of(silent, 0))
+        assertThat(Light.of(silent))
                 .extracting(Light::question, Light::answer)
                 .containsExactly(
                         tuple(Question.SERVED, Answer.NO),
@@ -89,8 +89,8 @@ class LightTest {
     void whatWasLostIsUnknownWhileThereAreTwoMasters() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
-        assertThat(Light.of(claims(ALL, ALL, before), 0)).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
-        assertThat(Light.of(whole(before), 0)).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
+        assertThat(Light.of(claims(ALL, ALL, before))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
+        assertThat(Light.of(whole(before))).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
     }
 
     /** As where Sentinels have replaced a master that was cut off, and clients still reach it. */
@@ -98,8 +98,8 @@ class LightTest {
     void whatWasLostIsUnknownWhileThereAreTwoMastersOutsideACluster() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
-        assertThat(Light.of(servers(before, ONE, TWO), 0)).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
-        assertThat(Light.of(servers(before, ONE), 0)).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
+        assertThat(Light.of(servers(before, ONE, TWO))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
+        assertThat(Light.of(servers(before, ONE))).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
     }
 
     @Test
@@ -108,8 +108,8 @@ class LightTest {
         DeploymentSnapshot one = servers(ProbeReport.NONE, ONE).with(new Sentinels(3).reports());
 
         assertThat(Light.isSplit(two)).isTrue();
-        assertThat(Light.of(two, 0)).contains(new Light(Question.SOLE_MASTER, Answer.NO, 2));
-        assertThat(Light.of(one, 0)).contains(new Light(Question.SOLE_MASTER, Answer.YES, 0));
+        assertThat(Light.of(two)).contains(new Light(Question.SOLE_MASTER, Answer.NO, 2));
+        assertThat(Light.of(one)).contains(new Light(Question.SOLE_MASTER, Answer.YES, 0));
     }
 
     private static DeploymentSnapshot servers(ProbeReport probe, NodeId... masters) {
@@ -135,23 +135,12 @@ class LightTest {
         ProbeReport healed = new ProbeReport(10, 2, OptionalLong.of(3), List.of(over));
         ProbeReport again = new ProbeReport(10, 2, OptionalLong.of(3), List.of(over, running));
 
-        assertThat(Light.of(whole(healed), 1_000_000))
+        assertThat(Light.of(whole(healed)))
                 .contains(
                         new Light(Question.WRITES_KEPT, Answer.NO, 3), new Light(Question.TAKES_WRITES, Answer.YES, 0));
-        assertThat(Light.of(whole(again), 1_000_000))
+        assertThat(Light.of(whole(again)))
                 .contains(
                         new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0),
-                        new Light(Question.TAKES_WRITES, Answer.NO, 600_000));
-    }
-
-    @Test
-    void noWritesAreTakenSinceTheLastSlotHasStopped() {
-        Outage first = new Outage(new SlotRange(0, 5_460), 700_000, OptionalLong.empty());
-        Outage rest = new Outage(new SlotRange(5_461, 16_383), 9_200_000, OptionalLong.empty());
-
-        assertThat(Light.of(whole(new ProbeReport(10, 2, OptionalLong.empty(), List.of(first))), 10_000_000))
-                .contains(new Light(Question.TAKES_WRITES, Answer.NO, 9_300_000, true));
-        assertThat(Light.of(whole(new ProbeReport(10, 2, OptionalLong.empty(), List.of(first, rest))), 10_000_000))
-                .contains(new Light(Question.TAKES_WRITES, Answer.NO, 800_000, false));
+                        new Light(Question.TAKES_WRITES, Answer.NO, 0));
     }
 }

@@ -21,6 +21,7 @@ class ArchitectureTest {
     private static final String SAMPLE = "org.clusterarium.test.architecture.sample.";
     private static final String[] PURE_PACKAGES = Stream.of(
                     "model..",
+                    "views.scene..",
                     "embeddednode.data.acl..",
                     "embeddednode.protocol.bus..",
                     "embeddednode.protocol.cluster..",

@@ -197,7 +197,7 @@ class LabWindowTest {
 
     private static Map<Light.Question, Light.Answer> answers() {
         DeploymentSnapshot shown = lab.shown();
-        return Light.of(shown, shown.timeMicros()).stream().collect(Collectors.toMap(Light::question, Light::answer));
+        return Light.of(shown).stream().collect(Collectors.toMap(Light::question, Light::answer));
     }
 
     private static Stream<String> menuTexts() {
@@ -258,7 +258,8 @@ class LabWindowTest {
             return true;
         });
         seekToABusyMoment();
-        Node window = lab.node("window");
+        lab.click("picture-legend");
+        Node window = lab.node("picture").lookup(".canvas-view");
         WritableImage all = lab.picture(window);
         String[] kinds = {"ping", "pong"};
         for (String kind : kinds) {
@@ -270,6 +271,8 @@ class LabWindowTest {
             assertThat(((ToggleButton) lab.node("legend-" + kind)).isSelected()).isFalse();
             lab.click("legend-" + kind);
         }
+
+        lab.click("picture-legend");
 
         assertThat(differences(all, filtered))
                 .as("pixels of the hidden messages")

@@ -6,9 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Point2D;
-import javafx.scene.Group;
-import javafx.scene.Node;
-import javafx.scene.canvas.Canvas;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
@@ -17,17 +14,13 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.test.server.Await;
+import org.clusterarium.views.scene.Sprite;
 import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A teacher stops a simulation, goes on by one message, and reads it. */
 class MessageWindowTest {
-    /** In pixels; symbols of messages are far smaller. */
-    private static final double WORDS_FROM = 250;
-    /** In pixels; the figures of the client are as wide as the words of a message. */
-    private static final double CLIENT_BAR = 45;
-
     @TempDir
     private Path folder;
 
@@ -51,9 +44,10 @@ class MessageWindowTest {
             window.settle();
             window.picture("message-step");
 
-            List<Node> written = window.get(() -> written(window));
+            List<Sprite> written = window.get(() -> written(window));
             assertThat(written).hasSize(1);
-            Point2D place = window.point(written.getFirst(), 0.5, 0.5);
+            Point2D place = window.still(() ->
+                    window.part(TopologyView.class).placeOf(written.getFirst().box()));
             window.robot().clickOn(place);
 
             Await.until(
@@ -68,13 +62,9 @@ class MessageWindowTest {
         }
     }
 
-    private static List<Node> written(ConnectedWindow window) {
-        TopologyView picture = window.part(TopologyView.class);
-        double bottom = picture.localToScene(picture.getLayoutBounds()).getMaxY();
-        return picture.lookupAll("Canvas").stream()
-                .filter(canvas -> canvas.localToScene(0, 0).getY() < bottom - CLIENT_BAR)
-                .filter(canvas -> canvas.getParent() instanceof Group)
-                .filter(sprite -> sprite.isVisible() && ((Canvas) sprite).getWidth() > WORDS_FROM)
+    private static List<Sprite> written(ConnectedWindow window) {
+        return window.part(TopologyView.class).motion().sprites().stream()
+                .filter(Sprite::hasWords)
                 .toList();
     }
 

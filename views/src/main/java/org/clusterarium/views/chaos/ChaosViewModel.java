@@ -204,13 +204,8 @@ public final class ChaosViewModel {
         if (probe.acknowledged() + probe.refused() == 0) {
             return Optional.empty();
         }
-        Optional<Long> lost = Light.of(
-                        moment.snapshot().get(), moment.timeMicros().get())
-                .stream()
-                .filter(light -> light.question() == Light.Question.WRITES_KEPT)
-                .filter(light -> light.answer() != Light.Answer.UNKNOWN)
-                .map(Light::figure)
-                .findFirst();
+        Optional<Long> lost =
+                Light.lostWrites(moment.snapshot().get()).stream().boxed().findFirst();
         return Optional.of(new ChaosReport.Writes(
                 formatter.writes(probe.acknowledged(), probe.refused()),
                 formatter.lost(lost),

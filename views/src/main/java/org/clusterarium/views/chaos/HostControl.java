@@ -70,7 +70,9 @@ public record HostControl(
                 host.host().name(),
                 host.state(),
                 // its state also tells of its Sentinels
-                host.state() == ProcessState.RUNNING || host.state() == ProcessState.PAUSED || nodes.stream().anyMatch(NodeControl::canKill),
+                host.state() == ProcessState.RUNNING
+                        || host.state() == ProcessState.PAUSED
+                        || nodes.stream().anyMatch(NodeControl::canKill),
                 host.state() == ProcessState.KILLED || nodes.stream().anyMatch(NodeControl::canBoot),
                 nodes,
                 faults.of(host.host().name()),

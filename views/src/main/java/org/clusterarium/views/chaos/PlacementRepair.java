@@ -88,7 +88,7 @@ final class PlacementRepair {
         return Completeness.isWhole(now)
                 && now.topology().nodes().stream()
                         .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL))
-                && Light.of(now, now.timeMicros()).stream()
+                && Light.of(now).stream()
                         .allMatch(light ->
                                 light.answer() == Light.Answer.YES || light.question() == Light.Question.WRITES_KEPT);
     }

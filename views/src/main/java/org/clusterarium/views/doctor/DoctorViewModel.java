@@ -3,7 +3,6 @@ package org.clusterarium.views.doctor;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.health.Diagnosis;

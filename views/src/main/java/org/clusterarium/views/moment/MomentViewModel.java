@@ -40,6 +40,7 @@ public final class MomentViewModel {
             new ReadOnlyObjectWrapper<>(DeploymentSnapshot.EMPTY);
     private final BooleanProperty live = new SimpleBooleanProperty(true);
     private final BooleanProperty playing = new SimpleBooleanProperty(true);
+    private final BooleanProperty unattended = new SimpleBooleanProperty();
     private final DoubleProperty speed = new SimpleDoubleProperty(1);
 
     private Optional<ShardHistory> shards = Optional.empty();
@@ -81,6 +82,11 @@ public final class MomentViewModel {
 
     public BooleanProperty live() {
         return live;
+    }
+
+    /** Whether the window was not touched for a minute, and nothing has happened in it. */
+    public BooleanProperty unattended() {
+        return unattended;
     }
 
     /** False while time is paused, live or not. */

@@ -1,10 +1,8 @@
 package org.clusterarium.views.operation;
 
-import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -14,11 +12,6 @@ import org.clusterarium.views.moment.SelectionViewModel;
 
 /** Slots or a node dragged through the window onto a node: where it would go and whether that makes sense. Needs no toolkit. */
 public final class DragViewModel {
-    /** Two masters are alike if less than this part of the source's slots would make them equal. */
-    private static final int ALIKE_WITHIN = 20;
-
-    private static final int SHARE_AMONG_EQUALS = 4;
-
     private final MomentViewModel moment;
     private final SelectionViewModel selection;
     private final StagedPlanViewModel staged;
@@ -107,7 +100,8 @@ public final class DragViewModel {
                 selection.slot().set(SelectionViewModel.NO_SLOT);
                 staged.stageSlots(slots.slots(), target);
             }
-            case DragContent.Share share -> staged.stageSlots(share(share.source(), Optional.of(target)), target);
+            case DragContent.Share share ->
+                staged.stageSlots(staged.shares().even(share.source(), Optional.of(target)), target);
             case DragContent.Node node -> staged.stageReplica(node.id(), target);
         }
     }
@@ -117,34 +111,9 @@ public final class DragViewModel {
         return switch (now.dragged()) {
             case DragContent.Slots slots -> Optional.of(slots.slots());
             case DragContent.Share share ->
-                Optional.of(share(share.source(), now.target().filter(any -> now.fits())));
+                Optional.of(staged.shares().even(share.source(), now.target().filter(any -> now.fits())));
             case DragContent.Node node -> Optional.empty();
         };
-    }
-
-    /**
-     * As many slots as make both masters alike. Between masters that are alike already, it is a quarter of the source's slots. They come from the end
-     * that is nearer to the target's slots, so that ranges stay whole. Slots that the staged plan moves count as moved.
-     */
-    private SlotSet share(NodeId source, Optional<NodeId> target) {
-        ClusterTopology topology = moment.snapshot().get().topology();
-        List<SlotMove> planned =
-                staged.staged().get().map(plan -> plan.plan().moves()).orElse(List.of());
-        SlotSet own = topology.slotsOf(source);
-        SlotSet others = target.map(topology::slotsOf).orElse(own);
-        for (SlotMove move : planned) {
-            own = own.minus(move.slots());
-            others = target.equals(Optional.of(move.target())) ? others.plus(move.slots()) : others.minus(move.slots());
-        }
-        int even = (own.size() - others.size()) / 2;
-        int count = even >= own.size() / ALIKE_WITHIN ? even : Math.ceilDiv(own.size(), SHARE_AMONG_EQUALS);
-        boolean isBelow = !others.isEmpty() && !own.isEmpty() && others.lowest() < own.lowest();
-        count = Math.min(own.size(), Math.max(1, count));
-        return SlotSet.ofSlots(own.stream()
-                .skip(isBelow ? 0 : own.size() - count)
-                .limit(count)
-                .boxed()
-                .toList());
     }
 
     private Optional<Refusal> general() {

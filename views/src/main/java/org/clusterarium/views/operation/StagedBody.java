@@ -5,6 +5,8 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -19,6 +21,7 @@ import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.plan.PlanStory;
 
@@ -68,7 +71,7 @@ final class StagedBody {
         for (PlanStep step : steps.subList(0, Math.min(MOST_LINES, steps.size()))) {
             if (step instanceof PlanStep.MoveSlots) {
                 MovePreview moved = plan.preview().moves().get(move++);
-                lines.addAll(List.of(move(plan, moved.move()), Parts.paragraph(figures(moved)), slots(moved.move())));
+                lines.addAll(List.of(move(plan, moved.move()), amounts(plan, moved), slots(moved.move())));
                 words.why(plan.plan(), moved.move())
                         .map(PlanPreviewView::reason)
                         .ifPresent(lines::add);
@@ -92,10 +95,46 @@ final class StagedBody {
         return line;
     }
 
-    /** Those that were taken. */
-    private String figures(MovePreview move) {
-        List<String> figures = new ArrayList<>(List.of(
-                words.get("figure.slots", words.count(move.move().slots().size()))));
+    /** The number of slots, which can be changed while the plan is a draft, and the figures that were taken. */
+    private Node amounts(StagedPlan plan, MovePreview move) {
+        if (plan.draft().isEmpty()) {
+            return Parts.paragraph(figures(move, words.count(move.move().slots().size())));
+        }
+        return Parts.row(
+                "operation-line",
+                number(move.move()),
+                Parts.paragraph(figures(move, "").strip()));
+    }
+
+    private TextField number(SlotMove move) {
+        String now = Integer.toString(move.slots().size());
+        TextField field = new TextField(now);
+        field.setId("staged-count");
+        field.getStyleClass().add("compact");
+        field.setPrefColumnCount(4);
+        field.setMinWidth(Region.USE_PREF_SIZE);
+        field.setTextFormatter(
+                new TextFormatter<String>(edit -> edit.getControlNewText().matches("[0-9]{0,5}") ? edit : null));
+        Spoken.name(field, words.get("staged.count"));
+        Runnable commit = () -> {
+            int count = field.getText().isEmpty() ? 0 : Integer.parseInt(field.getText());
+            // the plan that comes of it has a field of its own
+            field.setText(now);
+            if (count > 0 && count != move.slots().size()) {
+                context.model().staged().resize(move, count);
+            }
+        };
+        field.setOnAction(event -> commit.run());
+        field.focusedProperty().subscribe((before, isFocused) -> {
+            if (!isFocused && field.getScene() != null) {
+                commit.run();
+            }
+        });
+        return field;
+    }
+
+    private String figures(MovePreview move, String slots) {
+        List<String> figures = new ArrayList<>(List.of(words.get("figure.slots", slots)));
         move.keys().ifPresent(keys -> figures.add(words.get("figure.keys", words.count(keys))));
         move.bytes().ifPresent(bytes -> figures.add(words.bytes(bytes)));
         return String.join(" · ", figures);

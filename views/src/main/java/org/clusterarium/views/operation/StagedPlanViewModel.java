@@ -185,6 +185,19 @@ public final class StagedPlanViewModel {
         return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
+    /** Lets a move have so many slots, as far as its source has them. */
+    void resize(SlotMove move, int count) {
+        SlotSet slots = shares().resized(move, count);
+        change(draft -> draft.without(move).withSlots(move.target(), slots));
+    }
+
+    /** Chooses slots beside those that are staged. */
+    Shares shares() {
+        return new Shares(
+                moment.snapshot().get().topology(),
+                staged.get().map(plan -> plan.plan().moves()).orElse(List.of()));
+    }
+
     /** Takes one move out of the plan. */
     public void remove(SlotMove move) {
         change(draft -> draft.without(move));

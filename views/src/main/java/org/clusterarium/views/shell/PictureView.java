@@ -142,7 +142,8 @@ final class PictureView extends StackPane {
     }
 
     boolean hasMovingMessages() {
-        return pictures.isVisible() && topology.isMoving();
+        return pictures.isVisible()
+                && (topology.isMoving() || !window.moment().unattended().get());
     }
 
     void draw() {

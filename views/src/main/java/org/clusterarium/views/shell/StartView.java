@@ -6,26 +6,33 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** What a window without a deployment offers: connect to servers, start a lab, open a lesson. */
-final class StartView extends StackPane {
+/** What a window without a deployment offers, beside a live picture: start a lab, connect to servers, open a lesson. */
+final class StartView extends HBox {
     /** All of them are in the menu at the top left. */
     private static final int MOST_SAVED = 3;
 
     private final WindowViewModel window;
     private final Messages messages;
     private final ConnectionDialogs dialogs;
+    private final VBox card = Parts.column("start-card");
+    private final StartPicture picture;
 
     StartView(WindowViewModel window, Messages messages, ConnectionDialogs dialogs) {
         this.window = window;
         this.messages = messages;
         this.dialogs = dialogs;
-        getStyleClass().add("state-view");
+        picture = new StartPicture(window, messages);
+        picture.setPrefWidth(0);
+        HBox.setHgrow(picture, Priority.ALWAYS);
+        getStyleClass().add("start-view");
+        getChildren().setAll(card, picture);
         // the application offers its ways one after the other while it starts
         List<Subscription> offers = List.of(
                 window.connections().subscribe(known -> show()),
@@ -39,9 +46,16 @@ final class StartView extends StackPane {
     }
 
     private void show() {
-        Label title = Parts.label(messages.get("start.title"), "state-title");
-        VBox card = new VBox(title);
-        card.getStyleClass().add("state-card");
+        card.getChildren()
+                .setAll(
+                        Parts.label(messages.get("start.title"), "start-title"),
+                        Parts.paragraph(messages.get("start.what"), "start-what"));
+        window.program().get().ifPresent(program -> {
+            Button lab = new Button();
+            lab.getStyleClass().addAll("accent", "start-main");
+            add("lab", lab, program.startLab());
+            program.showcase().get().thenAccept(played -> window.onWindowThread(() -> picture.show(played)));
+        });
         window.connections().get().ifPresent(known -> {
             known.saved().stream()
                     .limit(MOST_SAVED)
@@ -49,21 +63,23 @@ final class StartView extends StackPane {
                             .add(wide(
                                     new Button(messages.get("picker.connect", saved.name(), "")),
                                     () -> dialogs.openSaved(saved))));
-            add(card, "connect", new Button(), dialogs::openNew);
+            add("connect", new Button(), dialogs::openNew);
         });
-        window.program().get().ifPresent(program -> add(card, "lab", new Button(), program.startLab()));
         List<MenuItem> lessons = new LessonMenu(window, messages).items();
         if (!lessons.isEmpty()) {
             MenuButton menu = new MenuButton("", null, lessons.toArray(MenuItem[]::new));
-            add(card, "lesson", menu, menu::show);
+            add("lesson", menu, menu::show);
         }
-        getChildren().setAll(card);
     }
 
-    private void add(VBox card, String name, ButtonBase button, Runnable run) {
+    StartPicture picture() {
+        return picture;
+    }
+
+    private void add(String name, ButtonBase button, Runnable run) {
         button.setText(messages.get("start." + name));
         button.setId("start-" + name);
-        Label help = Parts.paragraph(messages.get("start." + name + ".help"), "state-text");
+        Label help = Parts.paragraph(messages.get("start." + name + ".help"), "muted", "start-help");
         card.getChildren().addAll(wide(button, run), help);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAttribute;
@@ -217,7 +218,14 @@ final class WindowContent extends StackPane {
         return window.page().get().isAboutSeveral() || deployment != null && deployment.standsStill();
     }
 
+    private Optional<StartPicture> start() {
+        return body.getChildren().stream()
+                .flatMap(shown -> shown instanceof StartView view ? Stream.of(view.picture()) : Stream.empty())
+                .findFirst();
+    }
+
     void draw() {
+        start().ifPresent(StartPicture::draw);
         if (window.page().get() instanceof Page.Watching) {
             deployment().draw();
             foot.ifPresent(PresentationFoot::renderFrame);
@@ -226,6 +234,7 @@ final class WindowContent extends StackPane {
 
     void pulse(long elapsedWallMicros) {
         focus.pulse();
+        start().ifPresent(picture -> picture.pulse(elapsedWallMicros));
         password.pulse(window.page().get() instanceof Page.Watching);
         window.lesson().pulse(elapsedWallMicros);
         window.experiment().pulse(elapsedWallMicros);

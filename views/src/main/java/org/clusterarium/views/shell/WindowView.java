@@ -125,6 +125,7 @@ public final class WindowView extends StackPane {
     }
 
     void onFrame(long elapsedNanos) {
+        window.moment().unattended().set(driver.isCalm());
         window.moment()
                 .deployment()
                 .get()

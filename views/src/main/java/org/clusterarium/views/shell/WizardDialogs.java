@@ -46,8 +46,11 @@ final class WizardDialogs extends StackPane {
                 (plan, survey) -> window.staged().stage(plan, survey),
                 language);
         setPickOnBounds(false);
-        window.health().setOnAction(action -> action.wizard()
-                .ifPresentOrElse(kind -> open(kind, action.node(), Optional.empty()), () -> window.navigation().show("configuration")));
+        window.health()
+                .setOnAction(action -> action.wizard()
+                        .ifPresentOrElse(
+                                kind -> open(kind, action.node(), Optional.empty()),
+                                () -> window.navigation().show("configuration")));
         // after the frame, which closes what is open when another deployment is shown
         deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));
     }
@@ -108,9 +111,13 @@ final class WizardDialogs extends StackPane {
 
     /** Opens the wizard that adds a node on a host of a lab; without a name, on a new host. It says why if it cannot. */
     void addNode(Optional<String> host) {
-        gate.obstacle(WizardKind.ADD_NODE).ifPresentOrElse(
-                reason -> window.tell(new Notice(Notice.Severity.INFO, reason)),
-                () -> open(WizardKind.ADD_NODE, Optional.empty(), host.or(() -> Optional.of(WizardCatalog.NEW_HOST))));
+        gate.obstacle(WizardKind.ADD_NODE)
+                .ifPresentOrElse(
+                        reason -> window.tell(new Notice(Notice.Severity.INFO, reason)),
+                        () -> open(
+                                WizardKind.ADD_NODE,
+                                Optional.empty(),
+                                host.or(() -> Optional.of(WizardCatalog.NEW_HOST))));
     }
 
     /** Makes masters alike by a measure. */

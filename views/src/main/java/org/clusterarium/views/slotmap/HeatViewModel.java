@@ -1,5 +1,6 @@
 package org.clusterarium.views.slotmap;
 
+import org.clusterarium.model.watch.SlotReadings;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;

@@ -18,6 +18,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
@@ -70,7 +71,11 @@ final class MessageSource {
     void addTo(Motion motion, LiveScene scene, Moment shown, Optional<NodeId> pointed, boolean asFlows) {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
-        if (timeline.isEmpty()) {
+        // a window that watches real servers all day shall cost next to nothing; any news wakes it up
+        boolean rests = moment.unattended().get()
+                && moment.live().get()
+                && moment.deployment().get().flatMap(Deployment::remote).isPresent();
+        if (timeline.isEmpty() || rests) {
             return;
         }
         List<BusTraffic> sent = sent(timeline.get(), scene, pointed).stream()

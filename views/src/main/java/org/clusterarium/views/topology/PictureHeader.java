@@ -84,7 +84,8 @@ final class PictureHeader extends HBox {
 
     private List<String> writes(DeploymentSnapshot snapshot) {
         ProbeReport probe = snapshot.probe();
-        Optional<String> lost = lost(snapshot).map(quantities::count);
+        Optional<String> lost =
+                Light.lostWrites(snapshot).stream().mapToObj(quantities::count).findFirst();
         Function<LongFunction<String>, String> counts = number ->
                 messages.get("client.writes", number.apply(probe.acknowledged()), number.apply(probe.refused()));
         String brief = messages.get("client.lost", lost.orElse("?"));
@@ -97,18 +98,6 @@ final class PictureHeader extends HBox {
                 counts.apply(quantities::brief) + " · " + brief,
                 brief,
                 "");
-    }
-
-    /** Empty until the client has looked for its writes in a deployment that is whole again. */
-    private Optional<Long> lost(DeploymentSnapshot snapshot) {
-        if (snapshot.probe().lost().isEmpty() || snapshot.probe().isDown()) {
-            return Optional.empty();
-        }
-        return Light.of(snapshot, snapshot.timeMicros()).stream()
-                .filter(light ->
-                        light.question() == Light.Question.WRITES_KEPT && light.answer() != Light.Answer.UNKNOWN)
-                .map(Light::figure)
-                .findFirst();
     }
 
     /** Outside a cluster no ribbon shows where the writes go. */

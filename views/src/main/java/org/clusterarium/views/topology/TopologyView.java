@@ -22,6 +22,7 @@ import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
@@ -171,6 +172,11 @@ public final class TopologyView extends VBox implements FrameView {
         return scene.bar()
                 .map(bar -> pointer.onScreen(
                         (bar.x(slot) + bar.x(slot + 1)) / 2, bar.box().middleY()));
+    }
+
+    /** Where the middle of a part of the scene is on the screen. */
+    public Point2D placeOf(Box part) {
+        return pointer.onScreen(part.middleX(), part.middleY());
     }
 
     /** The scene of the last frame. */

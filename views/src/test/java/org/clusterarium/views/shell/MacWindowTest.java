@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
@@ -50,8 +51,8 @@ class MacWindowTest {
             stage.setX(0);
             stage.setY(0);
             window.program()
-                    .set(Optional.of(
-                            new ProgramActions(List.of("clusterarium 1.2"), () -> {}, quits::incrementAndGet)));
+                    .set(Optional.of(new ProgramActions(
+                            List.of("clusterarium 1.2"), () -> {}, CompletableFuture::new, quits::incrementAndGet)));
             window.files(FileAction.SAVE_PAGE).set(Optional.of(() -> {}));
             stage.requestFocus();
         });

@@ -1,7 +1,5 @@
 package org.clusterarium.app.servers.survey;
 
-import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.PlannedNode;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,6 +16,8 @@ import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.AddressId;
@@ -54,8 +54,11 @@ public final class JoinCandidates {
      */
     public void requireEmpty(Plan plan) {
         for (PlannedNode node : plan.nodes()) {
-            if (!ask(routes.reachable(node.address()), known -> node.host()).id().equals(node.id())) {
-                throw new RefusedException(PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+            if (!ask(routes.reachable(node.address()), known -> node.host())
+                    .id()
+                    .equals(node.id())) {
+                throw new RefusedException(
+                        PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
             }
         }
     }

@@ -2,32 +2,33 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.views.scene.Figure;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.clusterarium.views.scene.LiveScene;
 import java.util.Locale;
 import java.util.Map;
-import org.clusterarium.views.scene.MessageKind;
-import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.scene.Motion;
 import java.util.Optional;
-import org.clusterarium.views.scene.Particle;
-import org.clusterarium.views.moment.SelectionViewModel;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
-import org.clusterarium.views.topology.TopologyViewModel;
-import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.Figure;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.Particle;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.topology.TopologyViewModel;
+import org.junit.jupiter.api.Test;
 
 /** A viewer who kills the master of a simulation sees each step of the Sentinels in turn. */
 class SentinelSceneTest {
     private static final long SECOND = 1_000_000;
     private static final long FRAME = 20_000;
-    private static final Viewport SCREEN = new Viewport(920, 420, Locale.ENGLISH, (text, face) -> text.length() * face.size() / 2, true);
+    private static final Viewport SCREEN =
+            new Viewport(920, 420, Locale.ENGLISH, (text, face) -> text.length() * face.size() / 2, true);
 
     private final VirtualLab lab = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
     private final MomentViewModel moment = new MomentViewModel();
@@ -54,10 +55,17 @@ class SentinelSceneTest {
         assertThat(messages.keySet())
                 .contains(MessageKind.PING, MessageKind.PONG)
                 .filteredOn(kind -> !kind.isGossip())
-                .containsExactly(MessageKind.IS_DOWN, MessageKind.DOWN, MessageKind.AUTH_REQUEST, MessageKind.AUTH_ACK, MessageKind.PROMOTE, MessageKind.FOLLOW);
+                .containsExactly(
+                        MessageKind.IS_DOWN,
+                        MessageKind.DOWN,
+                        MessageKind.AUTH_REQUEST,
+                        MessageKind.AUTH_ACK,
+                        MessageKind.PROMOTE,
+                        MessageKind.FOLLOW);
         assertThat(messages.values()).as("long enough to be read").allMatch(frames -> frames * FRAME >= 800_000);
         assertThat(labels).containsSubsequence("Sentinel, candidate", "Sentinel, leader");
-        assertThat(labels).contains("2 of 2 votes", "A is down (odown)", "odown: 2 Sentinels agree", "names A as master");
+        assertThat(labels)
+                .contains("2 of 2 votes", "A is down (odown)", "odown: 2 Sentinels agree", "names A as master");
         assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
         assertThat(mostLeaders).isEqualTo(1);
         assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
@@ -67,11 +75,21 @@ class SentinelSceneTest {
         moment.seek(now);
         LiveScene scene = picture.scene(SCREEN);
         Motion motion = picture.motion(message -> "");
-        motion.messages().keySet().stream().map(Particle::kind).distinct().forEach(kind -> messages.merge(kind, 1, Integer::sum));
-        scene.actors().forEach(actor -> labels.addAll(List.of(actor.role().text(), actor.note().text())));
-        mostLeaders = Math.max(mostLeaders, scene.actors().stream().filter(actor -> actor.role().text().endsWith("leader")).count());
+        motion.messages().keySet().stream()
+                .map(Particle::kind)
+                .distinct()
+                .forEach(kind -> messages.merge(kind, 1, Integer::sum));
+        scene.actors()
+                .forEach(actor ->
+                        labels.addAll(List.of(actor.role().text(), actor.note().text())));
+        mostLeaders = Math.max(
+                mostLeaders,
+                scene.actors().stream()
+                        .filter(actor -> actor.role().text().endsWith("leader"))
+                        .count());
         motion.sprites().stream()
                 .flatMap(sprite -> sprite.figures().stream())
-                .forEach(figure -> fullestTimer = Math.max(fullestTimer, figure instanceof Figure.Ring ring ? ring.fraction() : 0));
+                .forEach(figure -> fullestTimer =
+                        Math.max(fullestTimer, figure instanceof Figure.Ring ring ? ring.fraction() : 0));
     }
 }

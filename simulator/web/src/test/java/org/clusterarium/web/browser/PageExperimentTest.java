@@ -64,8 +64,7 @@ class PageExperimentTest {
         play(lab, "cut off host01\nuntil two masters\nwait 1");
 
         assertThat(lab.picture(lab.now()).split("\\[0,5460]", -1)).hasSize(3);
-        assertThat(lab.sentence(lab.now(), Locale.ENGLISH))
-                .contains("A and A2 both claim", "5460");
+        assertThat(lab.sentence(lab.now(), Locale.ENGLISH)).contains("A and A2 both claim", "5460");
     }
 
     @Test

@@ -1,0 +1,60 @@
+package org.clusterarium.views.operation;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Chooses slots for a user who has named only the two masters, or only a number. The slots come from the end that is nearer to the target's slots, so
+ * that ranges stay whole.
+ *
+ * @param planned moves that count as done
+ */
+record Shares(ClusterTopology topology, List<SlotMove> planned) {
+    /** Two masters are alike if less than this part of the source's slots would make them equal. */
+    private static final int ALIKE_WITHIN = 20;
+
+    private static final int SHARE_AMONG_EQUALS = 4;
+
+    /** As many slots as make both masters alike. Between masters that are alike already, and without a target, it is a quarter of the source's slots. */
+    SlotSet even(NodeId source, Optional<NodeId> target) {
+        SlotSet own = left(source);
+        SlotSet others = target.map(this::later).orElse(own);
+        int even = (own.size() - others.size()) / 2;
+        int count = even > own.size() / ALIKE_WITHIN ? even : Math.ceilDiv(own.size(), SHARE_AMONG_EQUALS);
+        return pick(own, own, others, count);
+    }
+
+    /** The slots of a planned move after its number was changed: a part of them, or all and their nearest neighbours. */
+    SlotSet resized(SlotMove move, int count) {
+        return pick(left(move.source()).plus(move.slots()), move.slots(), topology.slotsOf(move.target()), count);
+    }
+
+    /** The slots that stay at a master. */
+    SlotSet left(NodeId master) {
+        return planned.stream().map(SlotMove::slots).reduce(topology.slotsOf(master), SlotSet::minus);
+    }
+
+    private SlotSet later(NodeId master) {
+        return planned.stream()
+                .filter(move -> move.target().equals(master))
+                .map(SlotMove::slots)
+                .reduce(left(master), SlotSet::plus);
+    }
+
+    private static SlotSet pick(SlotSet available, SlotSet preferred, SlotSet ofTarget, int count) {
+        if (preferred.isEmpty()) {
+            return preferred;
+        }
+        boolean isBelow = !ofTarget.isEmpty() && ofTarget.lowest() < preferred.lowest();
+        int end = isBelow ? preferred.lowest() : preferred.ranges().getLast().last();
+        Comparator<Integer> order = Comparator.comparing((Integer slot) -> !preferred.contains(slot))
+                .thenComparingInt(slot -> Math.abs(slot - end));
+        return SlotSet.ofSlots(
+                available.stream().boxed().sorted(order).limit(count).toList());
+    }
+}
