@@ -38,7 +38,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** A new user does the whole job with the mouse. After each step, the picture must agree with what the nodes say of themselves. */
 class WholeJobWindowTest {
-    private static final int PATIENCE_SECONDS = 180;
+    private static final int PATIENCE_SECONDS = 120;
     /** Long enough for nodes that share a busy machine with other tests. */
     private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -88,6 +88,7 @@ class WholeJobWindowTest {
         window.key(KeyCode.ENTER);
         window.awaitText("staged-summary", "300 slots");
         window.picture("job-planned");
+        window.click("operation-full-speed");
         apply();
         awaitAgreement(6);
         assertThat(window.get(() -> actor("A").slots())).isEqualTo(SlotSet.of(new SlotRange(0, 5_160)));
@@ -215,7 +216,6 @@ class WholeJobWindowTest {
     }
 
     private void apply() {
-        window.click("operation-full-speed");
         window.click("operation-apply");
         Await.until(
                 "the plan is done",

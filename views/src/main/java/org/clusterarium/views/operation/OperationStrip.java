@@ -77,6 +77,13 @@ public final class OperationStrip extends VBox {
         return folded;
     }
 
+    /** Lets an operation that has ended well take no more than its title and its buttons. */
+    public void makeRoom() {
+        if (model.staged().staged().get().isEmpty() && running.hasEndedWell()) {
+            folded.set(true);
+        }
+    }
+
     /** Whether it shows a plan with its details, which needs the whole column. */
     public ReadOnlyBooleanProperty filling() {
         return filling.getReadOnlyProperty();

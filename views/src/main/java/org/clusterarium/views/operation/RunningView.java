@@ -70,6 +70,7 @@ final class RunningView extends VBox {
         subscription = Subscription.combine(
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
+                model.shown().map(any -> hasEndedWell()).subscribe(this::arrange),
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
@@ -81,8 +82,15 @@ final class RunningView extends VBox {
         }
     }
 
+    boolean hasEndedWell() {
+        return model.shown().get().filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt()).isPresent();
+    }
+
     private void arrange() {
-        getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)), bar, figures, notes);
+        getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
+        if (!folded.get() || !hasEndedWell()) {
+            getChildren().addAll(bar, figures, notes);
+        }
         getChildren().addAll(isBrief || folded.get() ? List.of(StripContext.filler()) : List.of(scroll, pace));
         getChildren().add(buttons);
     }

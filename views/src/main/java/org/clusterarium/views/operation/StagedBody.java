@@ -97,13 +97,15 @@ final class StagedBody {
 
     /** The number of slots, which can be changed while the plan is a draft, and the figures that were taken. */
     private Node amounts(StagedPlan plan, MovePreview move) {
-        if (plan.draft().isEmpty()) {
-            return Parts.paragraph(figures(move, words.count(move.move().slots().size())));
+        List<String> figures = new ArrayList<>();
+        move.keys().ifPresent(keys -> figures.add(words.get("figure.keys", words.count(keys))));
+        move.bytes().ifPresent(bytes -> figures.add(words.bytes(bytes)));
+        Label slots = Parts.fixedLabel(words.get("figure.slots", plan.draft().isEmpty() ? words.count(move.move().slots().size()) : "").strip());
+        HBox line = Parts.row("operation-line", slots, Parts.paragraph(figures.isEmpty() ? "" : "· " + String.join(" · ", figures)));
+        if (plan.draft().isPresent()) {
+            line.getChildren().add(1, number(move.move()));
         }
-        return Parts.row(
-                "operation-line",
-                number(move.move()),
-                Parts.paragraph(figures(move, "").strip()));
+        return line;
     }
 
     private TextField number(SlotMove move) {
@@ -131,13 +133,6 @@ final class StagedBody {
             }
         });
         return field;
-    }
-
-    private String figures(MovePreview move, String slots) {
-        List<String> figures = new ArrayList<>(List.of(words.get("figure.slots", slots)));
-        move.keys().ifPresent(keys -> figures.add(words.get("figure.keys", words.count(keys))));
-        move.bytes().ifPresent(bytes -> figures.add(words.bytes(bytes)));
-        return String.join(" · ", figures);
     }
 
     /** Below the nodes, whose names may leave no room beside them. */

@@ -49,7 +49,7 @@ public final class LiveScene {
         words = new SceneWords(moment.snapshot(), viewport.language(), viewport.ruler());
         events = new RecentEvents(moment);
         ServerActors servers = new ServerActors(moment, focus, events, words);
-        Stream.concat(servers.all().stream(), new SentinelActors(moment, words).all().stream())
+        Stream.concat(servers.all().stream(), new SentinelActors(moment, events, words).all().stream())
                 .forEach(actor -> actors.put(actor.id(), actor));
 
         bounds = new Box(

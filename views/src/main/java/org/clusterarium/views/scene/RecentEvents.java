@@ -1,5 +1,11 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.InstanceReport;
+import java.util.List;
+import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,6 +29,9 @@ final class RecentEvents {
     /** A candidate gives up after twice the node timeout, but not before this time ({@code cluster.c}, clusterHandleSlaveFailover). */
     private static final long MIN_ELECTION_MICROS = 2_000_000;
 
+    /** The events by which a Sentinel changes its mind about a server. It ends sdown before odown. */
+    private static final Map<String, DownState> VERDICTS = Map.of("+sdown", DownState.SDOWN, "+odown", DownState.ODOWN, "-sdown", DownState.UP);
+
     private final long nowMicros;
     private final long electionMicros;
     private final Map<NodeId, Long> silentSince = new HashMap<>();
@@ -32,6 +41,7 @@ final class RecentEvents {
     private final Map<NodeId, Integer> votes = new HashMap<>();
     private final Map<NodeId, NodeId> votedFor = new HashMap<>();
     private final Map<NodeId, Promoted> promotions = new HashMap<>();
+    private final Map<List<NodeId>, TraceEvent.SentinelSaid> verdicts = new HashMap<>();
     private OptionalLong cutSince = OptionalLong.empty();
 
     RecentEvents(Moment moment) {
@@ -61,6 +71,8 @@ final class RecentEvents {
             case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
             case TraceEvent.VoteGranted it when age < VOTED_MICROS -> votedFor.put(it.voter(), it.candidate());
             case TraceEvent.BecameReplica it -> endElection(it.node());
+            case TraceEvent.SentinelSaid it when VERDICTS.containsKey(it.event()) ->
+                SentinelNews.of(it.event(), it.text()).subject().ifPresent(server -> verdicts.put(List.of(it.sentinel(), AddressId.of(server)), it));
             case Promoted it -> {
                 endElection(it.node());
                 promotions.put(it.node(), it);
@@ -82,6 +94,12 @@ final class RecentEvents {
         scheduled.remove(node);
         votes.remove(node);
         promotions.remove(node);
+    }
+
+    /** What a Sentinel holds of a server. Its event counts if that is newer than its report. */
+    DownState verdict(SentinelReports.SentinelReport sentinel, InstanceReport server) {
+        TraceEvent.SentinelSaid said = verdicts.get(List.of(sentinel.key(), AddressId.of(server.address())));
+        return said == null || said.timeMicros() < sentinel.asOfMicros() ? server.state() : VERDICTS.getOrDefault(said.event(), server.state());
     }
 
     /** When a lab killed or paused the node. */

@@ -22,6 +22,7 @@ final class SentinelActors {
     private static final String STANDS_FOR_ELECTION = "wait_start";
 
     private final Moment moment;
+    private final RecentEvents events;
     private final SceneWords words;
     private final Map<NodeId, Office> offices = new HashMap<>();
     private final Map<NodeId, Vote> votes = new HashMap<>();
@@ -48,7 +49,8 @@ final class SentinelActors {
         }
     }
 
-    SentinelActors(Moment moment, SceneWords words) {
+    SentinelActors(Moment moment, RecentEvents events, SceneWords words) {
+        this.events = events;
         this.moment = moment;
         this.words = words;
         for (TraceEvent event : moment.events()) {
@@ -143,7 +145,7 @@ final class SentinelActors {
 
     private Phrase opinion(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
-            DownState state = master.instance().state();
+            DownState state = events.verdict(sentinel, master.instance());
             if (state != DownState.UP) {
                 return words.phrase(
                         state == DownState.ODOWN ? Token.DANGER : Token.WARN, "note.holds." + state, nameOf(master));

@@ -27,7 +27,8 @@ import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
  */
 public final class SentinelMessages {
     private static final long SECOND = 1_000_000;
-    private static final long FLIGHT_MICROS = ParticlePositions.WORDED_FLIGHT_MICROS;
+    /** Just long enough to be read: six kinds must not lag far behind the failover itself. */
+    private static final long FLIGHT_MICROS = 700_000;
     /** Older events have no message left, even if all kinds had to wait. */
     private static final long LOOK_BACK_MICROS = 10 * SECOND;
     /** A Sentinel pings once a second, so an older answer is not that of the latest ping. */

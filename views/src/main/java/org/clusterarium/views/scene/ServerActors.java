@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.topology.ReplicaReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,12 +145,26 @@ final class ServerActors {
     }
 
     private Optional<Phrase> verdictOfSentinels(ClusterNode node) {
-        int holding = snapshot.sentinels().holdingDown(node.address()).size();
-        boolean isAgreed = watching(node).anyMatch(master -> master.instance().state() == DownState.ODOWN);
+        List<DownState> verdicts = verdicts(node);
+        int holding = verdicts.size();
+        boolean isAgreed = verdicts.contains(DownState.ODOWN);
         return holding == 0
                 ? Optional.empty()
                 : Optional.of(words.phrase(
                         isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", holding));
+    }
+
+    /** One for each Sentinel that answers, and holds the server for down. */
+    private List<DownState> verdicts(ClusterNode node) {
+        return snapshot.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream()
+                        .flatMap(master -> Stream.concat(Stream.of(master.instance()), master.replica(node.address()).map(ReplicaReport::instance).stream()))
+                        .filter(server -> server.address().hostAndPort().equals(node.address().hostAndPort()))
+                        .map(server -> events.verdict(sentinel, server))
+                        .limit(1))
+                .filter(state -> state != DownState.UP)
+                .toList();
     }
 
     /** What the Sentinels say that hold this server for their master. */
@@ -235,7 +250,7 @@ final class ServerActors {
         }
         boolean isNoticed = node.has(NodeFlag.FAIL)
                 || node.has(NodeFlag.PFAIL)
-                || !snapshot.sentinels().holdingDown(node.address()).isEmpty();
+                || !verdicts(node).isEmpty();
         return isNoticed
                 ? Optional.empty()
                 : silentSince(node)

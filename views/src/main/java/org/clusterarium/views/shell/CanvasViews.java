@@ -34,6 +34,7 @@ final class CanvasViews {
 
     CanvasViews(WindowViewModel window, Locale language) {
         moment = window.moment();
+        operations = window.operations();
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
@@ -45,7 +46,6 @@ final class CanvasViews {
         model.setChecks(window.health()::findings, window.health()::nodeTimeoutMillis);
         topology = new TopologyView(model, language);
 
-        operations = window.operations();
         SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());
         slots.heat().measure().bindBidirectional(window.navigation().slotColour());
         model.setHeat(slots.heat()::look);

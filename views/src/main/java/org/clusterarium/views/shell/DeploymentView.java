@@ -1,5 +1,6 @@
 package org.clusterarium.views.shell;
 
+import org.clusterarium.model.check.Health.HealthState;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -80,6 +81,8 @@ final class DeploymentView extends StackPane {
         getChildren().setAll(room);
         subscriptions.add(navigation.follow(this::arrange));
         subscriptions.add(window.presenting().subscribe(this::arrange));
+        // the story of a failover needs the column more than a plan that is done
+        subscriptions.add(window.health().standing().map(now -> now.map(known -> known.health().state())).subscribe(state -> state.filter(HealthState.OUTAGE::equals).ifPresent(any -> strip.makeRoom())));
         subscriptions.add(window.keySpace().state().subscribe(state -> {
             // files may be dropped onto any page
             if (state.isReading()) {

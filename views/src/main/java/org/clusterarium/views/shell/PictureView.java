@@ -90,8 +90,7 @@ final class PictureView extends StackPane {
                     navigation.tables().set(to.equals("tables"));
                     applyCss();
                     TabStops.in(shown()).stream().findFirst().ifPresent(Node::requestFocus);
-                },
-                "compact");
+                });
     }
 
     private static Region half(Region picture) {

@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -197,6 +198,9 @@ final class FigurePainter implements Ruler {
                 graphics,
                 band.style(),
                 () -> graphics.fillPolygon(xs, ys, 2 * count),
-                () -> graphics.strokePolyline(xs, ys, 2 * count));
+                () -> {
+                    graphics.strokePolyline(xs, ys, count);
+                    graphics.strokePolyline(Arrays.copyOfRange(xs, count, 2 * count), Arrays.copyOfRange(ys, count, 2 * count), count);
+                });
     }
 }

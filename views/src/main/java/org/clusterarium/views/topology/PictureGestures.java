@@ -114,6 +114,11 @@ final class PictureGestures {
         return Math.abs(y - lastY) <= MAX_SLOPE_ALONG * Math.abs(x - lastX);
     }
 
+    /** The button is up again. The window drops what is carried, wherever the pointer is. */
+    void release() {
+        phase = Phase.NONE;
+    }
+
     private void carry(Optional<DragContent> content) {
         phase = content.isPresent() ? Phase.CARRIES : Phase.NONE;
         content.ifPresent(drag::begin);

@@ -46,8 +46,7 @@ final class PictureHeader extends HBox {
         grouping = Parts.button(
                 "topology-grouping",
                 "",
-                () -> viewModel.byHost().set(!viewModel.byHost().get()),
-                "compact");
+                () -> viewModel.byHost().set(!viewModel.byHost().get()));
         tools = Parts.row("picture-tools", grouping, legend);
         getChildren().setAll(client, line, tools);
     }

@@ -32,8 +32,8 @@ final class SceneCanvas {
     SceneCanvas(CanvasStack canvas) {
         this.canvas = canvas;
         painter = new FigurePainter(canvas.palette());
-        labels = canvas.addSpritesBelow(2);
         sprites = canvas.addSpritesBelow(2);
+        labels = canvas.addSpritesBelow(2);
         written = canvas.addSpritesBelow(2);
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import javafx.scene.input.MouseButton;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -59,10 +60,7 @@ public final class TopologyView extends VBox implements FrameView {
         pointer = new PicturePointer(viewModel, canvas, messages, () -> scene, () -> motion);
         switches = new HostSwitches(messages, this::press);
         legend = new LegendView(viewModel, messages);
-        ToggleButton opener = new ToggleButton(messages.get("legend"));
-        opener.setId("picture-legend");
-        opener.getStyleClass().add("compact");
-        opener.setMinWidth(USE_PREF_SIZE);
+        ToggleButton opener = Parts.toggle("picture-legend", messages.get("legend"));
         opener.selectedProperty().subscribe(isOpen -> Parts.show(legend, isOpen));
         header = new PictureHeader(viewModel, messages, opener);
         empty = Parts.label(messages.get("empty"), "muted");
@@ -123,14 +121,15 @@ public final class TopologyView extends VBox implements FrameView {
         PictureGestures gestures = new PictureGestures(viewModel.selection(), model);
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> {
             Point2D at = follow(event);
-            gestures.press(scene, at.getX(), at.getY(), event.isShiftDown());
+            if (event.getButton() == MouseButton.PRIMARY) {
+                gestures.press(scene, at.getX(), at.getY(), event.isShiftDown());
+            }
         });
+        canvas.setOnMouseReleased(event -> gestures.release());
         canvas.setOnMouseDragged(event -> {
             Point2D at = follow(event);
-            if (event.isPrimaryButtonDown()) {
-                gestures.move(scene, at.getX(), at.getY());
-                markTarget(model);
-            }
+            gestures.move(scene, at.getX(), at.getY());
+            markTarget(model);
         });
         stage.addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {
             Point2D at = follow(event);

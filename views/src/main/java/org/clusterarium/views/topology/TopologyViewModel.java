@@ -173,7 +173,11 @@ public final class TopologyViewModel {
         if (now < before.nowMicros() || !moment.playing().get() || last.scene().isSwinging()) {
             return true;
         }
-        long tick = last.scene().layout().grouping() == Layout.Grouping.CELLS ? COARSE_TICK_MICROS : TICK_MICROS;
+        boolean areMany = last.scene().layout().grouping() == Layout.Grouping.CELLS;
+        if (!areMany && !events(before.nowMicros() + 1, now).isEmpty()) {
+            return true;
+        }
+        long tick = areMany ? COARSE_TICK_MICROS : TICK_MICROS;
         return Math.floorDiv(now, tick) != Math.floorDiv(before.nowMicros(), tick)
                 && (last.scene().isCounting()
                         || !events(before.nowMicros() - NOTED_MICROS, now).isEmpty());

@@ -51,6 +51,9 @@ class SentinelSceneTest {
         for (long now = killed; now < lab.nowMicros(); now += FRAME) {
             look(now);
         }
+        // an election takes a millisecond
+        labels.clear();
+        lab.timeline().events(killed, lab.nowMicros()).forEach(event -> read(event.timeMicros()));
 
         assertThat(messages.keySet())
                 .contains(MessageKind.PING, MessageKind.PONG)
@@ -62,31 +65,26 @@ class SentinelSceneTest {
                         MessageKind.AUTH_ACK,
                         MessageKind.PROMOTE,
                         MessageKind.FOLLOW);
-        assertThat(messages.values()).as("long enough to be read").allMatch(frames -> frames * FRAME >= 800_000);
-        assertThat(labels).containsSubsequence("Sentinel, candidate", "Sentinel, leader");
+        assertThat(messages.values()).as("long enough to be read").allMatch(frames -> frames * FRAME >= 650_000);
+        assertThat(labels).containsSubsequence("A is down (sdown)", "odown: 2 Sentinels agree", "Sentinel, candidate", "2 of 2 votes", "Sentinel, leader");
         assertThat(labels)
-                .contains("2 of 2 votes", "A is down (odown)", "odown: 2 Sentinels agree", "names A as master");
+                .contains("names A as master");
         assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
         assertThat(mostLeaders).isEqualTo(1);
         assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
     }
 
-    private void look(long now) {
+    private void read(long now) {
         moment.seek(now);
         LiveScene scene = picture.scene(SCREEN);
+        scene.actors().forEach(actor -> labels.addAll(List.of(actor.role().text(), actor.note().text())));
+        mostLeaders = Math.max(mostLeaders, scene.actors().stream().filter(actor -> actor.role().text().endsWith("leader")).count());
+    }
+
+    private void look(long now) {
+        read(now);
         Motion motion = picture.motion(message -> "");
-        motion.messages().keySet().stream()
-                .map(Particle::kind)
-                .distinct()
-                .forEach(kind -> messages.merge(kind, 1, Integer::sum));
-        scene.actors()
-                .forEach(actor ->
-                        labels.addAll(List.of(actor.role().text(), actor.note().text())));
-        mostLeaders = Math.max(
-                mostLeaders,
-                scene.actors().stream()
-                        .filter(actor -> actor.role().text().endsWith("leader"))
-                        .count());
+        motion.messages().keySet().stream().map(Particle::kind).distinct().forEach(kind -> messages.merge(kind, 1, Integer::sum));
         motion.sprites().stream()
                 .flatMap(sprite -> sprite.figures().stream())
                 .forEach(figure -> fullestTimer =
