@@ -53,6 +53,8 @@ public final class Catalogue {
                         everyLook("lab-healthy", Scenes.HEALTHY),
                         everyLook("host-killed", Scenes.HOST_KILLED),
                         everyLook("promotion", Scenes.PROMOTION),
+                        twoLooks("election", Scenes.ELECTION),
+                        twoLooks("sentinels-election", SentinelScenes.ELECTION),
                         twoLooks("slot-map", Scenes.SLOT_MAP),
                         twoLooks("chaos-panel", Scenes.CHAOS),
                         twoLooks("timeline", Scenes.TIMELINE),

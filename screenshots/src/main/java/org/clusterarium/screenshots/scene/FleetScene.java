@@ -60,24 +60,16 @@ public final class FleetScene implements Scene {
         };
     }
 
-    /** The table of a cluster of this shape, some seconds after one of its masters was replaced. */
+    /** A cluster of this shape, some seconds after one of its masters was replaced. */
     public static Scene afterFailover(LabOptions shape) {
-        return new Scene() {
-            @Override
-            public Deployment play(long seed, Locale language) {
+        return (seed, language) -> {
                 VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
                 lab.runFor(5 * SECOND);
                 lab.inject(new Fault.KillNode(
                         lab.latest().topology().masters().get(1).id()));
                 lab.runFor(12 * SECOND);
                 return new PicturedServers(lab);
-            }
-
-            @Override
-            public void act(WindowView view, Deployment shown) {
-                view.run("show.nodes");
-            }
-        };
+};
     }
 
     @Override

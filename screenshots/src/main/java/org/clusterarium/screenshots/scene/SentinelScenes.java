@@ -1,5 +1,8 @@
 package org.clusterarium.screenshots.scene;
 
+import java.util.function.BiConsumer;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.shell.WindowViewModel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +28,9 @@ public final class SentinelScenes {
     /** The master's host is cut off: its Sentinel still names the old master while the others have replaced it. */
     public static final Scene DISAGREEING =
             scene(SentinelScenes::disagree, hands -> hands.run("show.state").run("show.sentinels"));
+
+    /** Replay: the Sentinels elect their leader. */
+    public static final Scene ELECTION = scene(SentinelScenes::failOver, (window, lab) -> window.moment().seek(firstVote(lab)), hands -> hands.press("#chaos-toggle"));
 
     /** What is to be started is chosen. */
     public static final Scene NEW_LAB = Scenes.lab(
@@ -52,7 +58,20 @@ public final class SentinelScenes {
 
     private SentinelScenes() {}
 
+    /** When a Sentinel first voted for another one. */
+    private static long firstVote(VirtualLab lab) {
+        return lab.timeline().events(0, Long.MAX_VALUE).stream()
+                .filter(event -> event instanceof TraceEvent.SentinelSaid said && said.event().equals("+vote-for-leader") && !said.text().startsWith(said.sentinel().value()))
+                .mapToLong(TraceEvent::timeMicros)
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static Scene scene(Consumer<VirtualLab> story, Consumer<Hands> act) {
+        return scene(story, (window, lab) -> {}, act);
+    }
+
+    private static Scene scene(Consumer<VirtualLab> story, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
         return Scenes.lab(
                 (seed, language) -> {
                     VirtualLab lab =
@@ -61,7 +80,7 @@ public final class SentinelScenes {
                     story.accept(lab);
                     return lab;
                 },
-                (window, lab) -> {},
+                prepare,
                 act);
     }
 
