@@ -43,7 +43,7 @@ final class StagedBody {
         risks = risks(plan, preview, story);
     }
 
-    /** The risks come first: nobody should have to scroll to them. */
+    /** The risks come first: the user must see them without scrolling. */
     Region scrolled() {
         return new DetailsScroll(Parts.column(
                 "operation-stack",

@@ -3,6 +3,7 @@ package org.clusterarium.views.shell;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -14,6 +15,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.control.FrameView;
+import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.futures.FuturesView;
@@ -32,6 +34,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class PictureView extends StackPane {
     /** Of the height. */
     private static final double SLOT_MAP_SHARE = 0.42;
+
+    private static final double TERSE_BELOW_EM = 72;
 
     private final WindowViewModel window;
     private final Navigation navigation;
@@ -64,7 +68,14 @@ final class PictureView extends StackPane {
         slotMap.prefHeightProperty().bind(heightProperty().multiply(SLOT_MAP_SHARE));
         unfold = Parts.toggle("slot-map-toggle", texts.get("page.slotmap"));
         unfold.selectedProperty().bindBidirectional(navigation.slotMap());
-        topology.addAtEnd(unfold, slotMap.keyField(), turn("tables", "mdi2t-table", texts));
+        Button toTables = turn("tables", "mdi2t-table", texts);
+        toTables.contentDisplayProperty()
+                .bind(topology.widthProperty()
+                        .map(width -> width.doubleValue() < TERSE_BELOW_EM * window.em()
+                                ? ContentDisplay.GRAPHIC_ONLY
+                                : ContentDisplay.LEFT));
+        Hint.explain(toTables, toTables.getText());
+        topology.addAtEnd(unfold, slotMap.keyField(), toTables);
         tables = new SectionsView(Place.TABLES, of, turn("topology", "mdi2g-graph-outline", texts));
         tables.getStyleClass().addAll("panel", "tables");
         pair = Parts.row("pictures", half(topology));

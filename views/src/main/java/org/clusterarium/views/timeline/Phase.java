@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.theme.Token;
@@ -59,9 +60,10 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
         }
         long start = story.get().startMicros();
         DeploymentSnapshot before = timeline.snapshotAt(start - 1);
-        boolean wasHealthy = FailoverStory.latest(timeline, start - 1).isEmpty()
-                && !before.nodes().isEmpty()
-                && before.nodes().keySet().stream().allMatch(before::answers);
+        boolean wasHealthy =
+                FailoverStory.lastFault(timeline.events(Long.MIN_VALUE, start)).isEmpty()
+                        && !before.nodes().isEmpty()
+                        && before.nodes().keySet().stream().allMatch(before::answers);
         return of(
                 new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros),
                 story.get().steps());
@@ -71,6 +73,11 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
     static List<Phase> of(Phase whole, List<StoryStep> steps) {
         List<Phase> phases = new ArrayList<>(List.of(whole));
         for (StoryStep step : steps) {
+            if (isLoss(step) && phases.stream().anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0)) {
+                // without injected faults, troubles that follow each other closely are one story
+                phases.clear();
+                phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
+            }
             kind(step).filter(kind -> isNews(kind, phases)).ifPresent(kind -> {
                 Phase last = phases.removeLast();
                 // a replica waits from the moment at which its master is declared failed
@@ -83,6 +90,14 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
             });
         }
         return phases;
+    }
+
+    private static boolean isLoss(StoryStep step) {
+        return step.kind() == StoryKind.SILENT
+                || step.news()
+                        .filter(news ->
+                                news.event().equals("+sdown") && news.type().equals("master"))
+                        .isPresent();
     }
 
     /** Many nodes take the same steps, each at its own time. The first one begins the phase. */

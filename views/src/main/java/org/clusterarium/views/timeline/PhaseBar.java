@@ -22,6 +22,9 @@ final class PhaseBar {
     /** To find the incident, all events are read. */
     private static final long READ_EVERY_MICROS = 100_000;
 
+    private static final int MANY_NODES = 100;
+    private static final double MAX_SPEED = 10;
+
     private final TimelineViewModel viewModel;
     private final Messages messages;
     private final Quantities quantities;
@@ -78,15 +81,19 @@ final class PhaseBar {
         long end = Math.max(
                 moment.timeMicros().get(),
                 moment.deployment().get().map(Deployment::nowMicros).orElse(0L));
-        // in slow motion and single steps, a millisecond can matter
-        double pace = moment.clock().isEmpty()
-                ? 1
-                : moment.playing().get() ? Math.min(1, moment.speed().get()) : 0;
-        boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= Math.max(1, READ_EVERY_MICROS * pace);
+        boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= readEveryMicros(moment);
         if (isStale || !read.equals(moment.timeline())) {
             read = moment.timeline();
             read.ifPresent(timeline -> phases = Phase.of(timeline, end));
         }
+    }
+
+    /** In slow motion and single steps a millisecond can matter. The story of many nodes takes longer than a frame. */
+    private static double readEveryMicros(MomentViewModel moment) {
+        double speed =
+                moment.playing().get() ? Math.min(MAX_SPEED, moment.speed().get()) : 0;
+        long usual = moment.snapshot().get().nodes().size() > MANY_NODES ? 5 * READ_EVERY_MICROS : READ_EVERY_MICROS;
+        return moment.clock().isEmpty() ? usual : Math.max(1, usual * speed);
     }
 
     private String name(Phase phase) {

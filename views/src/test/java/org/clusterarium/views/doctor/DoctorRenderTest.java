@@ -92,7 +92,7 @@ class DoctorRenderTest {
                 }),
                 theme,
                 330,
-                1_000);
+                name.contains("healthy") ? 150 : 1_000);
         FxStage.settle(stage, () -> pulse(view, health));
         FxStage.picture(stage, name);
         assertNothingIsNamedTwice(view);

@@ -50,7 +50,7 @@ class PhaseTest {
                 "+sdown",
                 "-sdown");
         List<StoryStep> steps = IntStream.range(0, events.size())
-                .mapToObj(i -> said(events.get(i), i + 1))
+                .mapToObj(i -> said(events.get(i), "", i + 1))
                 .toList();
 
         assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
@@ -64,7 +64,18 @@ class PhaseTest {
                         new Phase(Kind.ANSWERS, 9, 20));
     }
 
-    private static StoryStep said(String event, long micros) {
+    @Test
+    void theLossOfTheNextMasterBeginsAnotherIncident() {
+        List<StoryStep> steps = List.of(
+                said("+try-failover", "", 1),
+                said("+switch-master", "", 2),
+                said("+sdown", "master shop 10.0.0.2 6379", 9));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .containsExactly(new Phase(Kind.BEFORE, 0, 9), new Phase(Kind.SUSPECTED, 9, 20));
+    }
+
+    private static StoryStep said(String event, String text, long micros) {
         return new StoryStep(
                 StoryKind.SENTINEL_EVENT,
                 micros,
@@ -72,7 +83,7 @@ class PhaseTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(SentinelNews.of(event, "")),
+                Optional.of(SentinelNews.of(event, text)),
                 Optional.empty(),
                 0,
                 0,
