@@ -6,6 +6,7 @@ import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableCell;
@@ -49,7 +50,10 @@ final class CutTexts {
             found.add(SilentControls.name(node) + " has columns beyond its edge, and does not scroll");
         }
         // the user can widen a column
-        if (node instanceof Labeled label && label.isTextTruncated() && !(node instanceof TableCell)) {
+        if (node instanceof Labeled label
+                && label.isTextTruncated()
+                && label.getContentDisplay() != ContentDisplay.GRAPHIC_ONLY
+                && !(node instanceof TableCell)) {
             found.add(SilentControls.name(node) + " is shortened: " + label.getText());
         } else if (node instanceof Text text && !text.getText().isBlank() && !fits(text, room)) {
             found.add(SilentControls.name(node.getParent()) + " is beyond the edge: " + text.getText());

@@ -102,7 +102,10 @@ class ReplicationWindowTest {
 
     @Test
     void aDeadMasterIsReplacedAndFollowsWhenItComesBack() throws IOException {
-        assertThat(window.get(() -> window.find("*").stream().noneMatch(SlotMapView.class::isInstance)))
+        window.press("show.slotmap");
+        assertThat(window.get(() -> !window.part(SlotMapView.class).isVisible())
+                        && !window.isShown("slot-map-toggle")
+                        && !window.isShown("slot-key"))
                 .as("there are no slots to show")
                 .isTrue();
         window.robot().clickOn(place(0));

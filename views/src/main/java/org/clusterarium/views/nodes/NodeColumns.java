@@ -41,7 +41,7 @@ final class NodeColumns {
             "hits",
             "fragmentation");
     /** Around a text. */
-    private static final double PADDING_EM = 1.4;
+    private static final double PADDING_EM = 1.7;
     /** The sign of a node beside its role. */
     private static final double GLYPH_EM = 1.6;
     /** For the button of the menu, and for a scroll bar below it. */

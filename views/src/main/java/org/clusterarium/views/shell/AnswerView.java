@@ -122,12 +122,14 @@ final class AnswerView extends HBox {
 
     /** A sentence that is too long for its line gets smaller type, and then two lines in the same room. */
     private void fit() {
+        answer.pseudoClassStateChanged(LONG, !fits(ANSWER_EM));
+        answer.pseudoClassStateChanged(VERY_LONG, !fits(LONG_ANSWER_EM));
+    }
+
+    private boolean fits(double sizeEm) {
         Text measured = new Text(answer.getText());
-        measured.setFont(Typeface.of(FontWeight.BOLD, ANSWER_EM * window.em()));
-        double room = line.getWidth() - state.getWidth() - window.em();
-        double needed = measured.getLayoutBounds().getWidth();
-        answer.pseudoClassStateChanged(LONG, needed > room);
-        answer.pseudoClassStateChanged(VERY_LONG, needed * LONG_ANSWER_EM / ANSWER_EM > room);
+        measured.setFont(Typeface.of(FontWeight.BOLD, sizeEm * window.em()));
+        return measured.getLayoutBounds().getWidth() <= line.getWidth() - state.getWidth() - window.em();
     }
 
     /** The time at which work ends is that of the moment in which the menu is opened. */
