@@ -135,6 +135,24 @@ class LiveTabTest {
         assertThat(place("#operation-apply").getMaxY()).isLessThan(height);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {100, 150})
+    void aLongSentenceIsWholeInTheSameRoom(int zoomPercent) {
+        open(10 * zoomPercent, 1100, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        act(() -> window.zoomPercent().set(zoomPercent));
+        double height = place(".headline").getHeight();
+
+        act(this::giveLesson);
+        FxStage.picture(stage, "live-long-" + zoomPercent);
+
+        Labeled sentence = (Labeled) view.lookup("#health-reason");
+        assertThat(sentence.getHeight())
+                .as("two lines")
+                .isGreaterThan(2 * sentence.getFont().getSize());
+        assertThat(sentence.isTextTruncated()).isFalse();
+        assertThat(place(".headline").getHeight()).isEqualTo(height);
+    }
+
     private void giveLesson() {
         Deployment lab = window.moment().deployment().get().orElseThrow();
         window.labs().set(Optional.of(WindowViewTest.NO_LABS));
