@@ -11,6 +11,7 @@ import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
@@ -52,7 +53,22 @@ class LabNodesWindowTest {
             window.picture("lab-add-node-" + kind + "-" + isSimulated);
             window.click("wizard-next");
             window.click(slots > 0 ? "add-node-role-master" : "add-node-role-replica-of-poorest");
-            apply(window);
+            begin(window);
+            if (slots > 0) {
+                await(
+                        window,
+                        "the first slots have moved",
+                        () -> now(window).topology().owners().size() == 4);
+                window.picture("lab-slots-move");
+                window.click("operation-full-speed");
+                assertThat(lab.operations()
+                                .orElseThrow()
+                                .current()
+                                .orElseThrow()
+                                .pace())
+                        .isEqualTo(OperationPace.FULL);
+            }
+            finish(window);
             LabNode added = lab.lab().orElseThrow().nodes().getLast();
             await(
                     window,
@@ -161,8 +177,16 @@ class LabNodesWindowTest {
     }
 
     private static void apply(ConnectedWindow window) {
+        begin(window);
+        finish(window);
+    }
+
+    private static void begin(ConnectedWindow window) {
         window.click("wizard-next");
         window.click("operation-apply");
+    }
+
+    private static void finish(ConnectedWindow window) {
         Await.until(
                 "the plan is done",
                 PATIENCE_SECONDS,

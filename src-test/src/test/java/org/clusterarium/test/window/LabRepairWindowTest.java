@@ -65,7 +65,9 @@ class LabRepairWindowTest {
             lab.inject(new Fault.KillHost("host01"));
             awaitMaster(window, "A2");
             lab.inject(new Fault.BootHost("host01"));
-            window.awaitText("doctor", "2 of 3 masters are on host0");
+            window.awaitText("health-reason", "2 of 3 masters are on host0");
+            window.press("show.state");
+            window.awaitText("doctor", "Promote a replica");
             Await.until(
                     "one finding is left",
                     PATIENCE_SECONDS,

@@ -44,7 +44,7 @@ class MomentWriterTest {
         Situation split = new Situation.Split(
                 SampleDeployment.HOST01_6381, SampleDeployment.HOST02_6381, SlotSet.of(new SlotRange(0, 9)), true);
 
-        assertThat(write(split, Locale.ENGLISH)).startsWith("Split brain: 01:6381 and 02:6381 both accept writes.");
+        assertThat(write(split, Locale.ENGLISH)).startsWith("Split brain: a1a1a1a1 and a3a3a3a3 both accept writes.");
     }
 
     @Test

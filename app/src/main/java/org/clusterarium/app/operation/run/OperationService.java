@@ -412,9 +412,7 @@ public final class OperationService implements SessionWork {
             running = null;
         }
         release(one);
-        if (one.state().phase() == OperationState.OperationPhase.DONE) {
-            place.guide().finished(one.state().operation().plan());
-        }
+        place.guide().stopped(one.state());
         place.guide().refresh();
     }
 

@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
@@ -84,11 +85,15 @@ record LabGuide(
 
     /** A node that a plan has removed and stopped must not come back with the next boot of its host. */
     @Override
-    public void finished(Plan plan) {
+    public void stopped(OperationState operation) {
+        if (operation.phase() != OperationState.OperationPhase.DONE) {
+            return;
+        }
+        Plan plan = operation.operation().plan();
         plan.leavingSentinels().forEach(lab::removeNode);
         for (PlanStep step : plan.steps()) {
-            if (step instanceof PlanStep.Shutdown stopped) {
-                plan.node(stopped.node()).ifPresent(node -> lab.removeNode(node.address()));
+            if (step instanceof PlanStep.Shutdown shutdown) {
+                plan.node(shutdown.node()).ifPresent(node -> lab.removeNode(node.address()));
             }
         }
     }

@@ -12,10 +12,10 @@ import org.clusterarium.app.servers.survey.Inspector;
 import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -54,8 +54,8 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         /** Something has changed: look again now. Never blocks. */
         void refresh();
 
-        /** Hears of a plan whose steps are all done. Never blocks. */
-        default void finished(Plan plan) {}
+        /** Hears of an operation that has ended or stands still. Never blocks. */
+        default void stopped(OperationState operation) {}
     }
 
     /** Asks all nodes now. Blocks. */
