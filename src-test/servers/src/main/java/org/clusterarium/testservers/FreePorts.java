@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Ports that nobody listens on, below the range from which systems choose for outgoing connections. The processes that run tests beside each other
+ * Ports on which no server listens, below the range from which systems choose for outgoing connections. The processes that run tests beside each other
  * have a part each, and hand every port out once before any comes again: one whose server was killed waits for it. {@code -Dtest.port=} begins
  * elsewhere, for two runs at the same time.
  */
