@@ -27,7 +27,6 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.Page;
-import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
 
 /** The deployments of a user, one in each state. Each is a simulation, and the program's own judge says how it is. */
@@ -63,13 +62,13 @@ public final class FleetScene implements Scene {
     /** A cluster of this shape, some seconds after one of its masters was replaced. */
     public static Scene afterFailover(LabOptions shape) {
         return (seed, language) -> {
-                VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
-                lab.runFor(5 * SECOND);
-                lab.inject(new Fault.KillNode(
-                        lab.latest().topology().masters().get(1).id()));
-                lab.runFor(12 * SECOND);
-                return new PicturedServers(lab);
-};
+            VirtualLab lab = VirtualLab.form(new VirtualLab.Options("search", shape, seed));
+            lab.runFor(5 * SECOND);
+            lab.inject(
+                    new Fault.KillNode(lab.latest().topology().masters().get(1).id()));
+            lab.runFor(12 * SECOND);
+            return new PicturedServers(lab);
+        };
     }
 
     @Override

@@ -33,7 +33,10 @@ public final class Scenes {
             });
 
     /** Replay: the candidate has its first vote. */
-    public static final Scene ELECTION = lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)), hands -> hands.press("#chaos-toggle"));
+    public static final Scene ELECTION = lab(
+            Moment.PROMOTED,
+            (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)),
+            hands -> hands.press("#chaos-toggle"));
 
     public static final Scene CHARTS = lab(Moment.PROMOTED, (window, lab) -> {}, hands -> hands.run("show.charts"));
     /** After a trial: addresses of containers were found by the ids of the nodes. */

@@ -1,20 +1,20 @@
 package org.clusterarium.screenshots.scene;
 
-import java.util.function.BiConsumer;
-import org.clusterarium.model.trace.TraceEvent;
-import org.clusterarium.views.shell.WindowViewModel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.lesson.FailoverScript.Moment;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.shell.WindowViewModel;
 
 /** A master with two replicas, and the Sentinels on their hosts. */
 public final class SentinelScenes {
@@ -30,7 +30,10 @@ public final class SentinelScenes {
             scene(SentinelScenes::disagree, hands -> hands.run("show.state").run("show.sentinels"));
 
     /** Replay: the Sentinels elect their leader. */
-    public static final Scene ELECTION = scene(SentinelScenes::failOver, (window, lab) -> window.moment().seek(firstVote(lab)), hands -> hands.press("#chaos-toggle"));
+    public static final Scene ELECTION = scene(
+            SentinelScenes::failOver,
+            (window, lab) -> window.moment().seek(firstVote(lab)),
+            hands -> hands.press("#chaos-toggle"));
 
     /** What is to be started is chosen. */
     public static final Scene NEW_LAB = Scenes.lab(
@@ -61,7 +64,9 @@ public final class SentinelScenes {
     /** When a Sentinel first voted for another one. */
     private static long firstVote(VirtualLab lab) {
         return lab.timeline().events(0, Long.MAX_VALUE).stream()
-                .filter(event -> event instanceof TraceEvent.SentinelSaid said && said.event().equals("+vote-for-leader") && !said.text().startsWith(said.sentinel().value()))
+                .filter(event -> event instanceof TraceEvent.SentinelSaid said
+                        && said.event().equals("+vote-for-leader")
+                        && !said.text().startsWith(said.sentinel().value()))
                 .mapToLong(TraceEvent::timeMicros)
                 .findFirst()
                 .orElseThrow();
@@ -71,7 +76,8 @@ public final class SentinelScenes {
         return scene(story, (window, lab) -> {}, act);
     }
 
-    private static Scene scene(Consumer<VirtualLab> story, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
+    private static Scene scene(
+            Consumer<VirtualLab> story, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
         return Scenes.lab(
                 (seed, language) -> {
                     VirtualLab lab =

@@ -83,7 +83,10 @@ final class RunningView extends VBox {
     }
 
     boolean hasEndedWell() {
-        return model.shown().get().filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt()).isPresent();
+        return model.shown()
+                .get()
+                .filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt())
+                .isPresent();
     }
 
     private void arrange() {

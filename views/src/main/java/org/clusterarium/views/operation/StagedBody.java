@@ -100,8 +100,12 @@ final class StagedBody {
         List<String> figures = new ArrayList<>();
         move.keys().ifPresent(keys -> figures.add(words.get("figure.keys", words.count(keys))));
         move.bytes().ifPresent(bytes -> figures.add(words.bytes(bytes)));
-        Label slots = Parts.fixedLabel(words.get("figure.slots", plan.draft().isEmpty() ? words.count(move.move().slots().size()) : "").strip());
-        HBox line = Parts.row("operation-line", slots, Parts.paragraph(figures.isEmpty() ? "" : "· " + String.join(" · ", figures)));
+        Label slots = Parts.fixedLabel(words.get(
+                        "figure.slots",
+                        plan.draft().isEmpty() ? words.count(move.move().slots().size()) : "")
+                .strip());
+        HBox line = Parts.row(
+                "operation-line", slots, Parts.paragraph(figures.isEmpty() ? "" : "· " + String.join(" · ", figures)));
         if (plan.draft().isPresent()) {
             line.getChildren().add(1, number(move.move()));
         }

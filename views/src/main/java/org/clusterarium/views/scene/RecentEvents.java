@@ -1,21 +1,21 @@
 package org.clusterarium.views.scene;
 
-import org.clusterarium.model.topology.AddressId;
-import org.clusterarium.model.topology.InstanceReport;
-import java.util.List;
-import org.clusterarium.model.topology.SentinelNews;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.topology.InstanceReport.DownState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
 import org.clusterarium.model.trace.TraceEvent.Promoted;
@@ -30,7 +30,8 @@ final class RecentEvents {
     private static final long MIN_ELECTION_MICROS = 2_000_000;
 
     /** The events by which a Sentinel changes its mind about a server. It ends sdown before odown. */
-    private static final Map<String, DownState> VERDICTS = Map.of("+sdown", DownState.SDOWN, "+odown", DownState.ODOWN, "-sdown", DownState.UP);
+    private static final Map<String, DownState> VERDICTS =
+            Map.of("+sdown", DownState.SDOWN, "+odown", DownState.ODOWN, "-sdown", DownState.UP);
 
     private final long nowMicros;
     private final long electionMicros;
@@ -71,8 +72,11 @@ final class RecentEvents {
             case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
             case TraceEvent.VoteGranted it when age < VOTED_MICROS -> votedFor.put(it.voter(), it.candidate());
             case TraceEvent.BecameReplica it -> endElection(it.node());
-            case TraceEvent.SentinelSaid it when VERDICTS.containsKey(it.event()) ->
-                SentinelNews.of(it.event(), it.text()).subject().ifPresent(server -> verdicts.put(List.of(it.sentinel(), AddressId.of(server)), it));
+            case TraceEvent.SentinelSaid it
+            when VERDICTS.containsKey(it.event()) ->
+                SentinelNews.of(it.event(), it.text())
+                        .subject()
+                        .ifPresent(server -> verdicts.put(List.of(it.sentinel(), AddressId.of(server)), it));
             case Promoted it -> {
                 endElection(it.node());
                 promotions.put(it.node(), it);
@@ -99,7 +103,9 @@ final class RecentEvents {
     /** What a Sentinel holds of a server. Its event counts if that is newer than its report. */
     DownState verdict(SentinelReports.SentinelReport sentinel, InstanceReport server) {
         TraceEvent.SentinelSaid said = verdicts.get(List.of(sentinel.key(), AddressId.of(server.address())));
-        return said == null || said.timeMicros() < sentinel.asOfMicros() ? server.state() : VERDICTS.getOrDefault(said.event(), server.state());
+        return said == null || said.timeMicros() < sentinel.asOfMicros()
+                ? server.state()
+                : VERDICTS.getOrDefault(said.event(), server.state());
     }
 
     /** When a lab killed or paused the node. */

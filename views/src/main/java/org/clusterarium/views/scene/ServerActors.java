@@ -1,6 +1,5 @@
 package org.clusterarium.views.scene;
 
-import org.clusterarium.model.topology.ReplicaReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
@@ -159,8 +159,12 @@ final class ServerActors {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
                 .flatMap(sentinel -> sentinel.masters().stream()
-                        .flatMap(master -> Stream.concat(Stream.of(master.instance()), master.replica(node.address()).map(ReplicaReport::instance).stream()))
-                        .filter(server -> server.address().hostAndPort().equals(node.address().hostAndPort()))
+                        .flatMap(master -> Stream.concat(
+                                Stream.of(master.instance()),
+                                master.replica(node.address()).map(ReplicaReport::instance).stream()))
+                        .filter(server -> server.address()
+                                .hostAndPort()
+                                .equals(node.address().hostAndPort()))
                         .map(server -> events.verdict(sentinel, server))
                         .limit(1))
                 .filter(state -> state != DownState.UP)

@@ -124,8 +124,8 @@ final class AnswerView extends HBox {
     private void fit() {
         answer.pseudoClassStateChanged(LONG, !fits(ANSWER_EM));
         answer.pseudoClassStateChanged(VERY_LONG, !fits(LONG_ANSWER_EM));
-// styles come before the layout, so one frame would show the sentence cut off
-answer.applyCss();
+        // styles come before the layout, so one frame would show the sentence cut off
+        answer.applyCss();
     }
 
     private boolean fits(double sizeEm) {

@@ -1,6 +1,5 @@
 package org.clusterarium.views.shell;
 
-import org.clusterarium.model.check.Health.HealthState;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Parts;
@@ -82,7 +82,10 @@ final class DeploymentView extends StackPane {
         subscriptions.add(navigation.follow(this::arrange));
         subscriptions.add(window.presenting().subscribe(this::arrange));
         // the story of a failover needs the column more than a plan that is done
-        subscriptions.add(window.health().standing().map(now -> now.map(known -> known.health().state())).subscribe(state -> state.filter(HealthState.OUTAGE::equals).ifPresent(any -> strip.makeRoom())));
+        subscriptions.add(window.health()
+                .standing()
+                .map(now -> now.map(known -> known.health().state()))
+                .subscribe(state -> state.filter(HealthState.OUTAGE::equals).ifPresent(any -> strip.makeRoom())));
         subscriptions.add(window.keySpace().state().subscribe(state -> {
             // files may be dropped onto any page
             if (state.isReading()) {

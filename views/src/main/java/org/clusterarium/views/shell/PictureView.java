@@ -93,15 +93,11 @@ final class PictureView extends StackPane {
     }
 
     private Button turn(String to, String icon, Messages texts) {
-        return Parts.button(
-                "turn-" + to,
-                texts.get("page." + to),
-                new FontIcon(icon),
-                () -> {
-                    navigation.tables().set(to.equals("tables"));
-                    applyCss();
-                    TabStops.in(shown()).stream().findFirst().ifPresent(Node::requestFocus);
-                });
+        return Parts.button("turn-" + to, texts.get("page." + to), new FontIcon(icon), () -> {
+            navigation.tables().set(to.equals("tables"));
+            applyCss();
+            TabStops.in(shown()).stream().findFirst().ifPresent(Node::requestFocus);
+        });
     }
 
     private static Region half(Region picture) {

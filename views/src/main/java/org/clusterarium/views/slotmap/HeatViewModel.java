@@ -1,6 +1,5 @@
 package org.clusterarium.views.slotmap;
 
-import org.clusterarium.model.watch.SlotReadings;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -11,6 +10,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SlotGauge;
+import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** By what the slot map is coloured. Looks at the deployment's gauge only while it is coloured by what slots hold, live and not paused. Needs no toolkit. */

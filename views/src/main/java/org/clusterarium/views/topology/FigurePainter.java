@@ -194,13 +194,10 @@ final class FigurePainter implements Ruler {
             ys[i] = section.y();
             ys[2 * count - 1 - i] = section.y();
         }
-        draw(
-                graphics,
-                band.style(),
-                () -> graphics.fillPolygon(xs, ys, 2 * count),
-                () -> {
-                    graphics.strokePolyline(xs, ys, count);
-                    graphics.strokePolyline(Arrays.copyOfRange(xs, count, 2 * count), Arrays.copyOfRange(ys, count, 2 * count), count);
-                });
+        draw(graphics, band.style(), () -> graphics.fillPolygon(xs, ys, 2 * count), () -> {
+            graphics.strokePolyline(xs, ys, count);
+            graphics.strokePolyline(
+                    Arrays.copyOfRange(xs, count, 2 * count), Arrays.copyOfRange(ys, count, 2 * count), count);
+        });
     }
 }

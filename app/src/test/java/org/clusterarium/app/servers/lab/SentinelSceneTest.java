@@ -66,9 +66,14 @@ class SentinelSceneTest {
                         MessageKind.PROMOTE,
                         MessageKind.FOLLOW);
         assertThat(messages.values()).as("long enough to be read").allMatch(frames -> frames * FRAME >= 650_000);
-        assertThat(labels).containsSubsequence("A is down (sdown)", "odown: 2 Sentinels agree", "Sentinel, candidate", "2 of 2 votes", "Sentinel, leader");
         assertThat(labels)
-                .contains("names A as master");
+                .containsSubsequence(
+                        "A is down (sdown)",
+                        "odown: 2 Sentinels agree",
+                        "Sentinel, candidate",
+                        "2 of 2 votes",
+                        "Sentinel, leader");
+        assertThat(labels).contains("names A as master");
         assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
         assertThat(mostLeaders).isEqualTo(1);
         assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
@@ -77,14 +82,23 @@ class SentinelSceneTest {
     private void read(long now) {
         moment.seek(now);
         LiveScene scene = picture.scene(SCREEN);
-        scene.actors().forEach(actor -> labels.addAll(List.of(actor.role().text(), actor.note().text())));
-        mostLeaders = Math.max(mostLeaders, scene.actors().stream().filter(actor -> actor.role().text().endsWith("leader")).count());
+        scene.actors()
+                .forEach(actor ->
+                        labels.addAll(List.of(actor.role().text(), actor.note().text())));
+        mostLeaders = Math.max(
+                mostLeaders,
+                scene.actors().stream()
+                        .filter(actor -> actor.role().text().endsWith("leader"))
+                        .count());
     }
 
     private void look(long now) {
         read(now);
         Motion motion = picture.motion(message -> "");
-        motion.messages().keySet().stream().map(Particle::kind).distinct().forEach(kind -> messages.merge(kind, 1, Integer::sum));
+        motion.messages().keySet().stream()
+                .map(Particle::kind)
+                .distinct()
+                .forEach(kind -> messages.merge(kind, 1, Integer::sum));
         motion.sprites().stream()
                 .flatMap(sprite -> sprite.figures().stream())
                 .forEach(figure -> fullestTimer =
