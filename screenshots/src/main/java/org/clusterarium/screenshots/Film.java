@@ -1,5 +1,9 @@
 package org.clusterarium.screenshots;
 
+import javax.imageio.ImageIO;
+import java.io.UncheckedIOException;
+import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -43,18 +47,19 @@ final class Film {
     static final String FILE_NAME = "failover.gif";
 
     private static final LabOptions SHAPE = new LabOptions(3, 3, 1, 7000, 3_000);
-    private static final long FRAME_MICROS = 120_000;
-    private static final int FRAME_CENTIS = 12;
+    private static final long FRAME_MICROS = 150_000;
+    private static final int FRAME_CENTIS = 15;
     /** The last frame stands long enough to be read. */
     private static final int LAST_CENTIS = 400;
 
     private static final int MAX_FRAMES = 600;
-    private static final int WAY_FRAMES = 7;
+    private static final int WAY_FRAMES = 5;
 
     private final VirtualLab lab;
     private final Painter painter;
     private final Robot mouse;
-    private final List<BufferedImage> frames = new ArrayList<>();
+    /** As PNG: hundreds of whole pictures would not fit into memory. */
+    private final List<byte[]> frames = new ArrayList<>();
     private Point2D pointer = new Point2D(640, 110);
 
     private Film(VirtualLab lab, Painter painter) {
@@ -72,7 +77,7 @@ final class Film {
                     "failover", (seed, language) -> new PicturedLab(lab), 1280, 720, Theme.DARK, Locale.ENGLISH, 42))) {
                 Film film = new Film(lab, painter);
                 film.play();
-                Gif.write(film.frames::get, film.frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
+                Gif.write(film::picture, film.frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
             }
         }
     }
@@ -81,7 +86,7 @@ final class Film {
         until(() -> says("#health-state", "Healthy"));
         frames.clear();
         hold(12);
-        moveTo(inPicture(picture -> picture.placeOf(4_700)));
+        moveTo(inPicture(picture -> picture.placeOf(4_960)));
         act(() -> mouse.mousePress(MouseButton.PRIMARY));
         moveTo(inPicture(picture -> picture.placeOf(5_460)));
         moveTo(inPicture(picture -> picture.scene().ownerOf(HashSlot.COUNT - 1).flatMap(picture::placeOf)));
@@ -93,7 +98,7 @@ final class Film {
         click("#operation-close");
         click("#picture-kill-host02");
         until(() -> lab.happened(TraceEvent.Promoted.class));
-        hold(26);
+        hold(18);
         click("#heal-all");
         until(() -> says("#health-state", "Healthy")
                 && says("#operation-phase", "DONE")
@@ -159,7 +164,24 @@ final class Film {
         }
         BufferedImage image = FramePng.opaque(painter.after(FRAME_MICROS));
         drawPointer(image, painter.ask(view -> view.screenToLocal(pointer)));
-        frames.add(image);
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        try {
+            ImageIO.write(image, "png", png);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        frames.add(png.toByteArray());
+    }
+
+    private BufferedImage picture(int number) {
+        try {
+            BufferedImage read = ImageIO.read(new ByteArrayInputStream(frames.get(number)));
+            BufferedImage opaque = new BufferedImage(read.getWidth(), read.getHeight(), BufferedImage.TYPE_INT_RGB);
+            opaque.getGraphics().drawImage(read, 0, 0, null);
+            return opaque;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A picture of a window does not show the mouse. */

@@ -10,7 +10,6 @@ import java.util.Optional;
  * @param story empty before any fault
  * @param later the rest of the story, while the past is shown
  * @param outages stopwatches of slots that took no writes since the fault, the longest first
- * @param writes fate of the numbered writes of the probe; empty without a probe
  * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
  */
 public record ChaosReport(
@@ -18,9 +17,8 @@ public record ChaosReport(
         List<StorySentence> story,
         List<StorySentence> later,
         List<Stopwatch> outages,
-        Optional<Writes> writes,
         String cause) {
-    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), List.of(), Optional.empty(), "");
+    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), List.of(), "");
 
     public ChaosReport {
         story = List.copyOf(story);
@@ -30,11 +28,4 @@ public record ChaosReport(
 
     /** A sentence with a duration; running while the outage lasts. */
     public record Stopwatch(String text, boolean running) {}
-
-    /**
-     * Two sentences: how many writes were acknowledged and refused, and how many of the acknowledged ones were lost.
-     *
-     * @param areLost whether any is known to be lost
-     */
-    public record Writes(String count, String lost, boolean areLost) {}
 }

@@ -168,7 +168,6 @@ public final class ChaosViewModel {
                 sentences,
                 story.map(known -> later(known, now)).orElse(List.of()),
                 outages,
-                writes(probe),
                 isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
     }
 
@@ -198,18 +197,6 @@ public final class ChaosViewModel {
                         .filter(deployment -> deployment.kind() == DeploymentKind.EMBEDDED_LAB)
                         .isPresent()
                 && snapshot.nodes().values().stream().allMatch(node -> node.process() == ProcessState.RUNNING);
-    }
-
-    private Optional<ChaosReport.Writes> writes(ProbeReport probe) {
-        if (probe.acknowledged() + probe.refused() == 0) {
-            return Optional.empty();
-        }
-        Optional<Long> lost =
-                Light.lostWrites(moment.snapshot().get()).stream().boxed().findFirst();
-        return Optional.of(new ChaosReport.Writes(
-                formatter.writes(probe.acknowledged(), probe.refused()),
-                formatter.lost(lost),
-                lost.filter(count -> count > 0).isPresent()));
     }
 
     private static long duration(ProbeReport.Outage outage, long nowMicros) {

@@ -24,7 +24,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.WrappedAddresses;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The fate of the writes with stopwatches of the slots, and the story of the latest failover: a list that is scrolled to its newest line. A click on a line shows its moment. */
+/** Stopwatches of the slots that took no writes, and the story of the latest failover: a list that is scrolled to its newest line. A click on a line shows its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
     private static final int OUTAGES_SHOWN = 4;
@@ -43,8 +43,6 @@ public final class ReportView extends VBox {
             Stream.generate(ReportView::stopwatch).limit(OUTAGES_SHOWN).toList();
     private final Label more = new Label();
     private final VBox card = new VBox();
-    private final Label writesLine = new Label();
-    private final Label lostLine = new Label();
     private final Label causeLine = new Label();
     private ChaosReport shown = ChaosReport.NONE;
 
@@ -83,18 +81,11 @@ public final class ReportView extends VBox {
         more.getStyleClass().addAll("muted", "small");
         card.getStyleClass().add("writes");
         card.setMinHeight(USE_PREF_SIZE);
-        writesLine.getStyleClass().add("writes-line");
-        writesLine.setWrapText(true);
-        writesLine.setId("writes");
-        lostLine.getStyleClass().add("lost-line");
-        lostLine.setWrapText(true);
-        writesLine.setMinHeight(USE_PREF_SIZE);
-        lostLine.setMinHeight(USE_PREF_SIZE);
         causeLine.getStyleClass().add("muted");
         causeLine.setWrapText(true);
         causeLine.setMinHeight(USE_PREF_SIZE);
         causeLine.setId("writes-cause");
-        card.getChildren().setAll(writesLine, outages, causeLine, lostLine);
+        card.getChildren().setAll(outages, causeLine);
         getChildren().setAll(head, none, scroll);
     }
 
@@ -122,16 +113,8 @@ public final class ReportView extends VBox {
         shown = report;
         replay.setVisible(!report.story().isEmpty());
         Parts.show(none, report.story().isEmpty());
-        Parts.show(
-                card,
-                !report.outages().isEmpty()
-                        || report.writes().isPresent() && !report.story().isEmpty());
+        Parts.show(card, !report.outages().isEmpty());
 
-        writesLine.setText(report.writes().map(ChaosReport.Writes::count).orElse(""));
-        lostLine.setText(report.writes().map(ChaosReport.Writes::lost).orElse(""));
-        lostLine.pseudoClassStateChanged(
-                Tone.DANGER.pseudoClass(),
-                report.writes().filter(ChaosReport.Writes::areLost).isPresent());
         causeLine.setText(report.cause());
         Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());

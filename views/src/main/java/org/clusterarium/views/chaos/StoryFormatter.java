@@ -126,11 +126,11 @@ public final class StoryFormatter {
                 running ? quantities.roughSeconds(duration) : quantities.seconds(duration));
     }
 
-    String writes(long acknowledged, long refused) {
+    private String writes(long acknowledged, long refused) {
         return messages.get("writes", quantities.count(acknowledged), quantities.count(refused));
     }
 
-    String lost(Optional<Long> lost) {
+    private String lost(Optional<Long> lost) {
         if (lost.isEmpty()) {
             return messages.get("lost.unknown");
         }

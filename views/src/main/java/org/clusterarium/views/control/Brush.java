@@ -116,25 +116,6 @@ public final class Brush {
         graphics.fillText(text, x, y);
     }
 
-    /** Width of the box of {@link #badge}. */
-    public double badgeWidth(String word) {
-        return width(word, Lettering.BADGE) + 16 * zoom();
-    }
-
-    /** Writes a word in a rounded box centred on a point; returns the width of the box. */
-    public double badge(GraphicsContext graphics, String word, double x, double y, Token ink, Token surface) {
-        double width = badgeWidth(word);
-        double height = 18 * zoom();
-        graphics.setFill(palette.color(surface));
-        graphics.fillRoundRect(x - width / 2, y - height / 2, width, height, height, height);
-        graphics.setStroke(palette.color(ink, 0.55));
-        graphics.setLineWidth(1);
-        graphics.strokeRoundRect(x - width / 2, y - height / 2, width, height, height, height);
-        graphics.setFill(palette.color(ink));
-        text(graphics, word, x, y, Lettering.BADGE, TextAlignment.CENTER);
-        return width;
-    }
-
     /** Writes a word in a box with round ends and without an edge. */
     public void tag(GraphicsContext graphics, String word, WordPlaces.Box box, Token ink, Color surface) {
         graphics.setFill(surface);

@@ -22,11 +22,6 @@ public final class Panel extends VBox {
         getChildren().addAll(header, content);
     }
 
-    /** Shows or hides the title row with all controls in it. */
-    public void showHeader(boolean shown) {
-        Parts.show(header, shown);
-    }
-
     /** Adds controls right after the title. */
     public void addAfterTitle(Node... nodes) {
         header.getChildren().addAll(header.getChildren().indexOf(spacer), java.util.List.of(nodes));

@@ -34,6 +34,9 @@ final class KeyboardFocus {
     private final Subscription subscription;
     private Optional<Supplier<Node>> opened = Optional.empty();
     private Optional<Node> beforeDialog = Optional.empty();
+    /** The control that had the focus when it left the window. */
+    private Optional<Node> lost = Optional.empty();
+
     private boolean hadDialog;
 
     /** @param page what dialogs cover */
@@ -130,7 +133,12 @@ final class KeyboardFocus {
     /** Arrow keys would carry the focus out of a dialog to what it covers, where Escape and Enter do nothing. */
     private void moved(@Nullable Node before, @Nullable Node after) {
         boolean isOnPage = TabStops.isWithin(page, after);
-        if (!hasDialog.getAsBoolean()) {
+        Optional<Node> vanished = lost.filter(any -> before == null && after != null);
+        lost = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);
+        if (vanished.isPresent() && !hasDialog.getAsBoolean() && !hadDialog) {
+            // JavaFX would go to the first control of the window, whose tooltip then covers the tabs
+            vanished.map(Node::getId).map(id -> page.lookup("#" + id)).filter(Node::isFocusTraversable).orElse(root).requestFocus();
+        } else if (!hasDialog.getAsBoolean()) {
             if (!hadDialog && (isOnPage || after == root)) {
                 beforeDialog = Optional.ofNullable(after);
             }

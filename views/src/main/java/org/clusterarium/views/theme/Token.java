@@ -48,8 +48,6 @@ public enum Token {
     RACK_LINE,
     RACK_DANGER,
     RACK_DANGER_LINE,
-    NODE,
-    LINK,
     SLOT_HOLE,
     SLOT_HOLE_HATCH,
     HEAT_0,

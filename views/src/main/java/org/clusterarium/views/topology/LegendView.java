@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import org.clusterarium.views.control.TabStops;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class LegendView extends VBox {
             getChildren().add(toggle);
         }
         getChildren().add(rate);
+        TabStops.join(this);
     }
 
     private ToggleButton toggle(MessageKind kind) {

@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import org.clusterarium.views.control.Pill.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,7 +29,6 @@ import org.clusterarium.views.words.Quantities;
 final class PictureHeader extends HBox {
     private final TopologyViewModel viewModel;
     private final Messages messages;
-    private final Quantities quantities;
     private final Label client;
     private final FittingLabel line = new FittingLabel("picture-line");
     private final Button grouping;
@@ -37,7 +37,6 @@ final class PictureHeader extends HBox {
     PictureHeader(TopologyViewModel viewModel, Messages messages, ToggleButton legend) {
         this.viewModel = viewModel;
         this.messages = messages;
-        quantities = new Quantities(messages.locale());
         getStyleClass().add("picture-header");
         client = Parts.fixedLabel(messages.get("client"), "picture-client");
         line.setTextId("picture-line");
@@ -63,10 +62,10 @@ final class PictureHeader extends HBox {
         int nodes = scene.actors().size();
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_IN_FULL);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
-        DeploymentSnapshot snapshot = viewModel.moment().snapshot().get();
-        boolean hasClient = snapshot.probe().acknowledged() + snapshot.probe().refused() > 0;
-        Parts.show(client, hasClient);
-        line.setWordings(hasClient ? writes(snapshot) : hint(scene));
+        Optional<ClientLine> writes = ClientLine.of(viewModel.moment().snapshot().get(), messages);
+        Parts.show(client, writes.isPresent());
+        pseudoClassStateChanged(Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
+        line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene)));
     }
 
     private List<String> hint(LiveScene scene) {
@@ -79,36 +78,5 @@ final class PictureHeader extends HBox {
                 : List.of(
                         messages.get("hint.zoomed", Integer.toString(zoomed.first()), Integer.toString(zoomed.last())),
                         "");
-    }
-
-    private List<String> writes(DeploymentSnapshot snapshot) {
-        ProbeReport probe = snapshot.probe();
-        Optional<String> lost =
-                Light.lostWrites(snapshot).stream().mapToObj(quantities::count).findFirst();
-        Function<LongFunction<String>, String> counts = number ->
-                messages.get("client.writes", number.apply(probe.acknowledged()), number.apply(probe.refused()));
-        String brief = messages.get("client.lost", lost.orElse("?"));
-        String whole = counts.apply(quantities::count) + " · "
-                + (lost.isPresent() ? brief : messages.get("client.lost.unknown"));
-        return List.of(
-                target(snapshot) + whole,
-                whole,
-                counts.apply(quantities::count) + " · " + brief,
-                counts.apply(quantities::brief) + " · " + brief,
-                brief,
-                "");
-    }
-
-    /** Outside a cluster no ribbon shows where the writes go. */
-    private String target(DeploymentSnapshot snapshot) {
-        List<ProbeReport.Target> targets = snapshot.probe().targets();
-        return snapshot.topology().nodes().stream()
-                .filter(node -> targets.size() == 1 && !snapshot.topology().has(Capability.SLOTS))
-                .filter(node ->
-                        node.address().hostAndPort().equals(targets.getFirst().address()))
-                .map(node ->
-                        messages.get("client.target", NodeNames.of(snapshot).of(node.id())) + " · ")
-                .findFirst()
-                .orElse("");
     }
 }

@@ -115,16 +115,10 @@ class ChaosViewModelTest {
         moment.seek(SampleDeployment.BOOT);
         assertThat(chaos.report().get().outages())
                 .containsExactly(new ChaosReport.Stopwatch("Slots 5461–10922 down for 5.88 s", false));
-        assertThat(chaos.report().get().writes())
-                .map(ChaosReport.Writes::lost)
-                .contains("3 acknowledged writes were lost");
-        assertThat(chaos.report().get().writes().orElseThrow().areLost())
-                .as("though all is served again")
-                .isTrue();
     }
 
     @Test
-    void theLongestOutageComesFirstAndAnEarlierCheckSaysNothingWhileSlotsAreAway() {
+    void theLongestOutageComesFirst() {
         long now = SampleDeployment.START + 9_000_000;
         ProbeReport probe = new ProbeReport(
                 100,
@@ -145,9 +139,6 @@ class ChaosViewModelTest {
                 .containsExactly(
                         new ChaosReport.Stopwatch("Slots 100–199 down for 6.0 s so far", true),
                         new ChaosReport.Stopwatch("Slots 0–99 down for 1.00 s", false));
-        assertThat(chaos.report().get().writes())
-                .map(ChaosReport.Writes::lost)
-                .contains("Lost writes: counted after the repair");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.clusterarium.views.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.ButtonBase;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -173,6 +174,7 @@ class KeyboardTest {
     void theLegendAndTheValuesOfANodeAreOneStopEach() throws TimeoutException {
         FxStage.onFx(() -> {
             view.run("show.state");
+            ((ButtonBase) view.lookup("#picture-legend")).fire();
             window.selection().node().set(Optional.of(SampleDeployment.HOST02_6381));
         });
         FxStage.settle(stage, () -> view.renderFrame(0));
@@ -188,6 +190,18 @@ class KeyboardTest {
             robot.push(KeyCode.SHIFT, KeyCode.TAB);
             until(() -> !members.contains(owner()));
         }
+    }
+
+    @Test
+    void theFocusDoesNotJumpToTheTopBarWhenItsControlVanishes() throws TimeoutException {
+        FxStage.settle(stage, () -> view.renderFrame(0));
+        Node kill = FxStage.onFx(() -> view.lookup("#picture-kill-host01"));
+        FxStage.onFx(kill::requestFocus);
+        until(() -> owner() == kill);
+
+        FxStage.onFx(() -> window.show(new Page.Empty()));
+
+        until(() -> owner() == view.content());
     }
 
     @Test

@@ -1,0 +1,43 @@
+package org.clusterarium.views.topology;
+
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import java.util.List;
+import java.util.Locale;
+import org.clusterarium.views.words.Messages;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.views.SampleCrowd;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.model.topology.SlotRange;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ClientLineTest {
+    private static final Messages TEXTS = Messages.of(TopologyView.class, "Topology", Locale.ENGLISH);
+
+    private final DeploymentSnapshot served = new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.BOOT);
+
+    @Test
+    void lostWritesAreToldThoughAllIsServedAgain() {
+        ClientLine line = ClientLine.of(served, TEXTS).orElseThrow();
+
+        assertThat(line.hasLost()).isTrue();
+        assertThat(line.wordings().getFirst()).endsWith("3 acknowledged writes were lost");
+        assertThat(line.wordings()).filteredOn(text -> !text.isEmpty()).allMatch(text -> text.matches(".*3 .*lost"));
+    }
+
+    @Test
+    void anEarlierCheckSaysNothingWhileSlotsAreAway() {
+        ProbeReport.Outage running = new ProbeReport.Outage(new SlotRange(100, 199), 0, OptionalLong.empty());
+        ProbeReport probe = new ProbeReport(100, 7, OptionalLong.of(0), List.of(running));
+        DeploymentSnapshot snapshot = new DeploymentSnapshot(1, served.topology(), served.hosts(), served.nodes(), served.health(), probe);
+
+        assertThat(ClientLine.of(snapshot, TEXTS).orElseThrow().wordings().getFirst()).isEqualTo("100 acknowledged · 7 refused · losses not counted yet");
+    }
+
+    @Test
+    void realServersHaveNoClient() {
+        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), TEXTS)).isEmpty();
+    }
+}
