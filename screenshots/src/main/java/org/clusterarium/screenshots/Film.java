@@ -86,7 +86,7 @@ final class Film {
         until(() -> says("#health-state", "Healthy"));
         frames.clear();
         hold(12);
-        moveTo(inPicture(picture -> picture.placeOf(4_960)));
+        moveTo(inPicture(picture -> picture.placeOf(4_700)));
         act(() -> mouse.mousePress(MouseButton.PRIMARY));
         moveTo(inPicture(picture -> picture.placeOf(5_460)));
         moveTo(inPicture(picture -> picture.scene().ownerOf(HashSlot.COUNT - 1).flatMap(picture::placeOf)));
@@ -158,10 +158,12 @@ final class Film {
             throw new IllegalStateException("The film waits for something that does not happen");
         }
         long next = lab.nowMicros() + FRAME_MICROS;
-        lab.clock().orElseThrow().runTo(next);
+        // at its usual speed, so that a plan gets as many answers in a frame as it does for a user
+        lab.clock().orElseThrow().run(1);
         while (lab.nowMicros() < next) {
             LockSupport.parkNanos(1_000_000);
         }
+        lab.clock().orElseThrow().run(0);
         BufferedImage image = FramePng.opaque(painter.after(FRAME_MICROS));
         drawPointer(image, painter.ask(view -> view.screenToLocal(pointer)));
         ByteArrayOutputStream png = new ByteArrayOutputStream();

@@ -95,7 +95,7 @@ class SynchronisationWithRealServersTest {
     }
 
     @Test
-    void aReplicaKeepsReleasedEntriesAndDoesNotFollowAMasterWithAnArray() throws Exception {
+    void aReplicaKeepsReleasedEntriesAndCopiesAgainAfterEachChangeOfAnArray() throws Exception {
         EmbeddedNode node = startJava();
         try (RealServer real = startReal(TestServer.REDIS_8_8);
                 BytesClient java = new BytesClient(JAVA_PORT)) {
@@ -108,14 +108,16 @@ class SynchronisationWithRealServersTest {
             assertThat((List<?>) java.call("XPENDING", "orders", "group", "-", "+", "9"))
                     .hasSize(1);
 
-            real.call("ARSET", "seats", "0", "ann");
+            for (String guest : List.of("ann", "bob")) {
+                real.call("ARSET", "seats", "0", guest);
 
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (fullSynchronisations(real) < 3) {
-                assertThat(System.nanoTime()).as("the node tries again").isLessThan(deadline);
+                long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+                while (!(java.call("DUMP", "seats") instanceof byte[] dumped
+                        && new String(dumped, StandardCharsets.ISO_8859_1).contains(guest))) {
+                    assertThat(System.nanoTime()).as("the node has " + guest).isLessThan(deadline);
+                }
             }
-            assertThat(new String((byte[]) java.call("INFO", "replication"), StandardCharsets.US_ASCII))
-                    .contains("master_link_status:down");
+            assertThat(fullSynchronisations(real)).isEqualTo(3);
             assertThat(java.call("XLEN", "orders")).isEqualTo(1L);
         } finally {
             node.kill();

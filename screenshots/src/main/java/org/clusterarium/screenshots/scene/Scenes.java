@@ -36,7 +36,7 @@ public final class Scenes {
     public static final Scene ELECTION = lab(
             Moment.PROMOTED,
             (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)),
-            hands -> hands.press("#chaos-toggle"));
+            hands -> {});
 
     public static final Scene CHARTS = lab(Moment.PROMOTED, (window, lab) -> {}, hands -> hands.run("show.charts"));
     /** After a trial: addresses of containers were found by the ids of the nodes. */

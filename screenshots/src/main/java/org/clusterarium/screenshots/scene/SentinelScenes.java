@@ -33,7 +33,7 @@ public final class SentinelScenes {
     public static final Scene ELECTION = scene(
             SentinelScenes::failOver,
             (window, lab) -> window.moment().seek(firstVote(lab)),
-            hands -> hands.press("#chaos-toggle"));
+            hands -> {});
 
     /** What is to be started is chosen. */
     public static final Scene NEW_LAB = Scenes.lab(

@@ -24,13 +24,15 @@ final class LinkFigures {
     private static final int MAX_ALL_ARROWS = 20;
 
     private final Moment moment;
+    private final RecentEvents events;
     private final Map<NodeId, Actor> actors;
     private final Layout layout;
     private final Routes routes;
     private final List<Figure> figures = new ArrayList<>();
 
-    LinkFigures(Moment moment, Map<NodeId, Actor> actors, Layout layout, Routes routes) {
+    LinkFigures(Moment moment, RecentEvents events, Map<NodeId, Actor> actors, Layout layout, Routes routes) {
         this.moment = moment;
+        this.events = events;
         this.actors = actors;
         this.layout = layout;
         this.routes = routes;
@@ -74,7 +76,7 @@ final class LinkFigures {
     /** Two opinions are seen as lines to two servers. */
     private void watching(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
-            Style line = master.instance().state() == InstanceReport.DownState.UP
+            Style line = events.verdict(sentinel, master.instance()) == InstanceReport.DownState.UP
                     ? Style.line(Ink.of(Token.LINE_STRONG), 1.2)
                     : Style.line(Ink.of(Token.DANGER), 1.4).dashed(2);
             between(

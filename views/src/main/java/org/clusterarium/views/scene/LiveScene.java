@@ -77,7 +77,7 @@ public final class LiveScene {
                             RivalOwners.of(moment.snapshot()).disputed(),
                             focus));
         });
-        figures.addAll(new LinkFigures(moment, actors, layout, routes).draw(focus));
+        figures.addAll(new LinkFigures(moment, events, actors, layout, routes).draw(focus));
         layout.spots()
                 .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
         labels.addAll(hosts.labels());

@@ -69,8 +69,12 @@ final class RecentEvents {
             case TraceEvent.Failed it -> reports.remove(it.subject());
             case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduled.put(it.candidate(), it);
             case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
-            case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
-            case TraceEvent.VoteGranted it when age < VOTED_MICROS -> votedFor.put(it.voter(), it.candidate());
+            case TraceEvent.VoteGranted it -> {
+                votes.computeIfPresent(it.candidate(), (candidate, before) -> before + 1);
+                if (age < VOTED_MICROS) {
+                    votedFor.put(it.voter(), it.candidate());
+                }
+            }
             case TraceEvent.BecameReplica it -> endElection(it.node());
             case TraceEvent.SentinelSaid it
             when VERDICTS.containsKey(it.event()) ->
@@ -134,7 +138,7 @@ final class RecentEvents {
                 .map(it -> new Actor.Timer(it.timeMicros(), it.delayMillis() * 1_000));
     }
 
-    /** The votes that the replica has counted; empty if it is no candidate. */
+    /** The votes that the replica was given, as the story counts them; empty if it is no candidate. */
     Optional<Integer> votes(NodeId replica) {
         return Optional.ofNullable(votes.get(replica));
     }

@@ -254,6 +254,7 @@ final class ServerActors {
         }
         boolean isNoticed = node.has(NodeFlag.FAIL)
                 || node.has(NodeFlag.PFAIL)
+                || !events.suspecters(node.id()).isEmpty() && isDown(node)
                 || !verdicts(node).isEmpty();
         return isNoticed
                 ? Optional.empty()
