@@ -17,7 +17,7 @@ import org.clusterarium.views.scene.Layout.Grouping;
 /** Decides which nodes share a box, and in which order. Nothing in that order changes with a failover. */
 final class Arrangement {
     private static final double FOOTER = 40;
-    private static final double LOW_FOOTER = 24;
+    private static final double LOW_FOOTER = 29;
     private static final double LOW_BELOW = 240;
     /** Height of the one shard that stands above the cells. */
     private static final double SHARD_HEIGHT = 112;

@@ -101,7 +101,7 @@ final class HostFigures {
         Phrase name = SceneWords.host(Token.TEXT, host.host().name());
         Box room = new Box(left, footer.top(), right - left, footer.height());
         Optional<Figure.Words> written = Optional.of(room)
-                .filter(any -> footer.height() > BUTTON)
+                .filter(any -> footer.height() > BUTTON + 6)
                 .flatMap(any -> words.fit(Phrase.of(Token.TEXT, name.text()), Face.TITLE, room, 0))
                 .or(() -> words.fit(name, Face.BOLD, room, 0));
         written.ifPresent(figures::add);
@@ -150,7 +150,7 @@ final class HostFigures {
                 add(
                         kind,
                         name,
-                        Box.around(right - width / 2, footer.middleY(), width, Math.min(BUTTON, footer.height())),
+                        Box.around(right - width / 2, footer.middleY(), width, Math.min(BUTTON, footer.height() - 6)),
                         Optional.of(power).filter(any -> isPower));
                 right -= width + 2;
             }

@@ -83,6 +83,11 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
     }
 
+    /** Of the lowest boxes. Their buttons stand there, so no line may. */
+    double footerHeight() {
+        return groups.isEmpty() ? 0 : groups.getLast().footer().height();
+    }
+
     /** Where words usually stand. It does not depend on the words, so that arrows stay still when those change. */
     List<Box> wordRooms() {
         Stream<Box> captions =

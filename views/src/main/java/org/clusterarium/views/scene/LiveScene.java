@@ -65,7 +65,7 @@ public final class LiveScene {
         hosts = new HostFigures(moment, layout, focus, words, viewport.hasButtons());
         NodeFigures nodes = new NodeFigures(words);
         layout.byId().values().forEach(spot -> caption(spot, nodes));
-        routes = new Routes(layout, layout.wordRooms(), area);
+        routes = new Routes(layout, layout.wordRooms(), new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
 
         figures.addAll(hosts.figures());
         bar.ifPresent(shown -> {
@@ -181,6 +181,11 @@ public final class LiveScene {
     /** The replica that stands for election, or has just won one. Among many nodes, its messages are those worth showing. */
     public Optional<NodeId> protagonist() {
         return actors.keySet().stream().filter(events::isElecting).findFirst();
+    }
+
+    /** Whether some hosts are cut off from the others. */
+    public boolean isCut() {
+        return !moment.faults().cutOff().isEmpty();
     }
 
     /** Whether a label counts the seconds. */

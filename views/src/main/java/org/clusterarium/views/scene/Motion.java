@@ -33,6 +33,9 @@ public final class Motion {
 
     private static final double PILL_HEIGHT = 26;
     private static final double PILL_PADDING = 12;
+    /** Each has a trail in the overlay. More of them would hide the picture. */
+    private static final int MAX_WORDED = 12;
+
     private static final int PILL_STEPS = 20;
     private static final int TIMER_STEPS = 120;
     private static final int KEYS_ON_RIBBON = 6;
@@ -143,7 +146,7 @@ public final class Motion {
 
     /** Shows a message: with words if it changes something and there is room for them, otherwise as a dot. */
     public void addMessage(Particle message) {
-        addMessage(message, words(message));
+        addMessage(message, overlay.size() < MAX_WORDED ? words(message) : "");
     }
 
     /** Shows a message with these words, or as a dot if they are empty. */

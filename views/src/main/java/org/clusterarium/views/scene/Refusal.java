@@ -49,7 +49,7 @@ enum Refusal {
         boolean isUncovered = !snapshot.health().equals(ClusterHealth.UNKNOWN)
                 && !master.slots().isEmpty()
                 && snapshot.health().coveredSlots().and(master.slots()).isEmpty();
-        if (isUncovered && !snapshot.health().ok() || snapshot.isCutOff(master)) {
+        if (isUncovered || snapshot.isCutOff(master)) {
             return Optional.of(CLUSTER_DOWN);
         }
         Set<WriteObstacle> obstacles =

@@ -19,14 +19,18 @@ import org.clusterarium.views.words.Quantities;
  */
 record ClientLine(List<String> wordings, boolean hasLost) {
 
-    /** Empty where no client writes. */
-    static Optional<ClientLine> of(DeploymentSnapshot snapshot, Messages texts) {
+    /**
+     * Empty where no client writes.
+     *
+     * @param isCut whether the network is cut: a master may then acknowledge writes that it will lose, so an earlier count says nothing
+     */
+    static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, Messages texts) {
         ProbeReport probe = snapshot.probe();
         if (probe.acknowledged() + probe.refused() == 0) {
             return Optional.empty();
         }
         Quantities quantities = new Quantities(texts.locale());
-        OptionalLong lost = Light.lostWrites(snapshot);
+        OptionalLong lost = isCut ? OptionalLong.empty() : Light.lostWrites(snapshot);
         boolean hasLost = lost.orElse(0) > 0;
         String counts = texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));
         String rough = texts.get("client.writes", quantities.brief(probe.acknowledged()), quantities.brief(probe.refused()));

@@ -113,12 +113,15 @@ final class MessageSource {
                         .filter(host -> host.host().name().equals(name)))
                 .flatMap(host -> host.nodes().stream())
                 .collect(Collectors.toSet());
+        List<TraceEvent.Failed> counted = shown.events().stream()
+                .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0 ? Stream.of(it) : Stream.empty())
+                .toList();
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : sent) {
             boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
             long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(MessageKind.of(message.type()));
             ParticlePositions.at(message, now, least)
-                    .map(one -> one.about(failed(message, shown)))
+                    .map(one -> one.about(failed(message, counted)))
                     .ifPresent(particles::add);
         }
         return particles;
@@ -133,14 +136,11 @@ final class MessageSource {
     }
 
     /** A FAIL message is about the node whose reports its sender has counted at that time. */
-    private static Optional<NodeId> failed(BusTraffic message, Moment shown) {
+    private static Optional<NodeId> failed(BusTraffic message, List<TraceEvent.Failed> counted) {
         if (message.type() != BusMessageType.FAIL) {
             return Optional.empty();
         }
-        return shown.events().stream()
-                .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0
-                        ? Stream.of(it)
-                        : Stream.empty())
+        return counted.stream()
                 .filter(it ->
                         it.by().equals(message.from()) && Math.abs(it.timeMicros() - message.timeMicros()) < SECOND)
                 .min(Comparator.comparingLong(it -> Math.abs(it.timeMicros() - message.timeMicros())))

@@ -62,7 +62,7 @@ final class PictureHeader extends HBox {
         int nodes = scene.actors().size();
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_IN_FULL);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
-        Optional<ClientLine> writes = ClientLine.of(viewModel.moment().snapshot().get(), messages);
+        Optional<ClientLine> writes = ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), messages);
         Parts.show(client, writes.isPresent());
         pseudoClassStateChanged(Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
         line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene)));

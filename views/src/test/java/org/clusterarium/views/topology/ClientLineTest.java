@@ -20,7 +20,7 @@ class ClientLineTest {
 
     @Test
     void lostWritesAreToldThoughAllIsServedAgain() {
-        ClientLine line = ClientLine.of(served, TEXTS).orElseThrow();
+        ClientLine line = ClientLine.of(served, false, TEXTS).orElseThrow();
 
         assertThat(line.hasLost()).isTrue();
         assertThat(line.wordings().getFirst()).endsWith("3 acknowledged writes were lost");
@@ -33,11 +33,16 @@ class ClientLineTest {
         ProbeReport probe = new ProbeReport(100, 7, OptionalLong.of(0), List.of(running));
         DeploymentSnapshot snapshot = new DeploymentSnapshot(1, served.topology(), served.hosts(), served.nodes(), served.health(), probe);
 
-        assertThat(ClientLine.of(snapshot, TEXTS).orElseThrow().wordings().getFirst()).isEqualTo("100 acknowledged · 7 refused · losses not counted yet");
+        assertThat(ClientLine.of(snapshot, false, TEXTS).orElseThrow().wordings().getFirst()).isEqualTo("100 acknowledged · 7 refused · losses not counted yet");
+    }
+
+    @Test
+    void anEarlierCheckSaysNothingWhileTheNetworkIsCut() {
+        assertThat(ClientLine.of(served, true, TEXTS).orElseThrow().wordings().getFirst()).endsWith("losses not counted yet");
     }
 
     @Test
     void realServersHaveNoClient() {
-        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), TEXTS)).isEmpty();
+        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, TEXTS)).isEmpty();
     }
 }

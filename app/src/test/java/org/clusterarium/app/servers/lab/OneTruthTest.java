@@ -2,6 +2,7 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.views.scene.Figure;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -140,7 +141,11 @@ class OneTruthTest {
         // what happened after the last poll is known to the story at once
         if (lab.timeline().events(shown.timeMicros() + 1, now + 1).isEmpty()) {
             compareWithState(situation, shown, moment);
-            compareWithPicture(situation, picture(shown), moment);
+            LiveScene picture = picture(shown);
+            compareWithPicture(situation, picture, moment);
+            assertThat(picture.figures().stream().anyMatch(Figure.Hatch.class::isInstance))
+                    .as("hatched in the picture, " + moment)
+                    .isEqualTo(slots.contains(SlotState.CONFLICT) || shown.health().coveredSlots().size() < HashSlot.COUNT);
         }
     }
 
