@@ -34,6 +34,10 @@ class PainterTest {
     void theTableShowsTwelveNodesWithoutScrolling() {
         Scene twelve = FleetScene.afterFailover(new LabOptions(4, 6, 1, 7000, 5_000));
         try (Painter painter = Painter.open(Picture.of("test", twelve, Theme.DARK, Locale.ENGLISH))) {
+            painter.ask(view -> {
+                view.run("show.nodes");
+                return view;
+            });
             painter.still();
 
             assertThat(painter.visible("#nodes-table .table-row-cell:filled")).isEqualTo(12);
