@@ -1,16 +1,15 @@
 package org.clusterarium.screenshots;
 
-import javax.imageio.ImageIO;
-import java.io.UncheckedIOException;
-import java.io.ByteArrayOutputStream;
-import java.io.ByteArrayInputStream;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.Polygon;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
+import javax.imageio.ImageIO;
 import org.clusterarium.app.operation.run.OperationService;
 import org.clusterarium.app.servers.lab.SimulatedSession;
 import org.clusterarium.app.window.FramePng;
@@ -60,6 +60,7 @@ final class Film {
     private final Robot mouse;
     /** As PNG: hundreds of whole pictures would not fit into memory. */
     private final List<byte[]> frames = new ArrayList<>();
+
     private Point2D pointer = new Point2D(640, 110);
 
     private Film(VirtualLab lab, Painter painter) {

@@ -33,10 +33,8 @@ public final class Scenes {
             });
 
     /** Replay: the candidate has its first vote. */
-    public static final Scene ELECTION = lab(
-            Moment.PROMOTED,
-            (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)),
-            hands -> {});
+    public static final Scene ELECTION =
+            lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)), hands -> {});
 
     public static final Scene CHARTS = lab(Moment.PROMOTED, (window, lab) -> {}, hands -> hands.run("show.charts"));
     /** After a trial: addresses of containers were found by the ids of the nodes. */

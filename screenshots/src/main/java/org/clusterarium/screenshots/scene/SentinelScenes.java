@@ -30,10 +30,8 @@ public final class SentinelScenes {
             scene(SentinelScenes::disagree, hands -> hands.run("show.state").run("show.sentinels"));
 
     /** Replay: the Sentinels elect their leader. */
-    public static final Scene ELECTION = scene(
-            SentinelScenes::failOver,
-            (window, lab) -> window.moment().seek(firstVote(lab)),
-            hands -> {});
+    public static final Scene ELECTION =
+            scene(SentinelScenes::failOver, (window, lab) -> window.moment().seek(firstVote(lab)), hands -> {});
 
     /** What is to be started is chosen. */
     public static final Scene NEW_LAB = Scenes.lab(

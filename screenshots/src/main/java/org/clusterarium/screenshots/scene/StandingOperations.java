@@ -213,7 +213,7 @@ final class StandingOperations implements Operations {
     /** Moves slots of a virtual lab with the keys of its probe, which rests meanwhile; nodes of a simulation have no MIGRATE among them. */
     static final class StandingMoves {
         private static final long PHASE_MICROS = 500_000;
-        private static final long SPREAD_MICROS = 2_000_000;
+        private static final long SPREAD_MICROS = 5_000_000;
 
         private final VirtualLab lab;
 
@@ -227,8 +227,8 @@ final class StandingOperations implements Operations {
             lab.runFor(PHASE_MICROS);
             moves.forEach(this::copy);
             lab.runFor(PHASE_MICROS);
+            // as in a real run, a node learns of one move before the next one changes its slots
             moves.forEach(this::handOver);
-            lab.runFor(PHASE_MICROS);
             lab.restProbe(false);
             lab.runFor(SPREAD_MICROS);
         }
@@ -256,23 +256,14 @@ final class StandingOperations implements Operations {
         private void handOver(SlotMove move) {
             NodeAddress source = node(move.source()).address();
             NodeAddress target = node(move.target()).address();
+            String owner = move.target().value();
             move.slots().stream().forEach(slot -> {
-                send(
-                        target,
-                        "CLUSTER",
-                        "SETSLOT",
-                        "" + slot,
-                        "NODE",
-                        move.target().value());
                 send(source, "DEL", ProbeKeys.key(slot));
-                send(
-                        source,
-                        "CLUSTER",
-                        "SETSLOT",
-                        "" + slot,
-                        "NODE",
-                        move.target().value());
+                send(target, "CLUSTER", "SETSLOT", "" + slot, "NODE", owner);
             });
+            lab.runFor(PHASE_MICROS);
+            move.slots().stream().forEach(slot -> send(source, "CLUSTER", "SETSLOT", "" + slot, "NODE", owner));
+            lab.runFor(PHASE_MICROS);
         }
 
         private ClusterNode node(NodeId id) {

@@ -78,7 +78,10 @@ class WholeJobWindowTest {
         awaitAgreement(4);
         window.picture("job-promoted");
         window.click("picture-menu-host02");
-        Await.until("its menu is open", PATIENCE_SECONDS, () -> window.robot().lookup("Boot host02").tryQuery().isPresent());
+        Await.until(
+                "its menu is open",
+                PATIENCE_SECONDS,
+                () -> window.robot().lookup("Boot host02").tryQuery().isPresent());
         window.robot().clickOn("Boot host02");
         await("B follows it", () -> actor("B").kind() == Actor.Kind.REPLICA);
         awaitAgreement(6);

@@ -1,7 +1,6 @@
 package org.clusterarium.views.chaos;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What the latest fault did, up to the moment shown.
@@ -13,11 +12,7 @@ import java.util.Optional;
  * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
  */
 public record ChaosReport(
-        long startMicros,
-        List<StorySentence> story,
-        List<StorySentence> later,
-        List<Stopwatch> outages,
-        String cause) {
+        long startMicros, List<StorySentence> story, List<StorySentence> later, List<Stopwatch> outages, String cause) {
     public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), List.of(), "");
 
     public ChaosReport {

@@ -65,7 +65,10 @@ public final class LiveScene {
         hosts = new HostFigures(moment, layout, focus, words, viewport.hasButtons());
         NodeFigures nodes = new NodeFigures(words);
         layout.byId().values().forEach(spot -> caption(spot, nodes));
-        routes = new Routes(layout, layout.wordRooms(), new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
+        routes = new Routes(
+                layout,
+                layout.wordRooms(),
+                new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
 
         figures.addAll(hosts.figures());
         bar.ifPresent(shown -> {

@@ -137,7 +137,11 @@ final class KeyboardFocus {
         lost = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);
         if (vanished.isPresent() && !hasDialog.getAsBoolean() && !hadDialog) {
             // JavaFX would go to the first control of the window, whose tooltip then covers the tabs
-            vanished.map(Node::getId).map(id -> page.lookup("#" + id)).filter(Node::isFocusTraversable).orElse(root).requestFocus();
+            vanished.map(Node::getId)
+                    .map(id -> page.lookup("#" + id))
+                    .filter(Node::isFocusTraversable)
+                    .orElse(root)
+                    .requestFocus();
         } else if (!hasDialog.getAsBoolean()) {
             if (!hadDialog && (isOnPage || after == root)) {
                 beforeDialog = Optional.ofNullable(after);

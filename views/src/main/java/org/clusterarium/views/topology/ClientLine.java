@@ -1,14 +1,14 @@
 package org.clusterarium.views.topology;
 
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.check.Light;
 import java.util.List;
-import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.NodeNames;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.clusterarium.model.check.Light;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
 /**
@@ -32,11 +32,24 @@ record ClientLine(List<String> wordings, boolean hasLost) {
         Quantities quantities = new Quantities(texts.locale());
         OptionalLong lost = isCut ? OptionalLong.empty() : Light.lostWrites(snapshot);
         boolean hasLost = lost.orElse(0) > 0;
-        String counts = texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));
-        String rough = texts.get("client.writes", quantities.brief(probe.acknowledged()), quantities.brief(probe.refused()));
+        String counts =
+                texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));
+        String rough =
+                texts.get("client.writes", quantities.brief(probe.acknowledged()), quantities.brief(probe.refused()));
         String brief = texts.get("client.lost", lost.isPresent() ? quantities.count(lost.getAsLong()) : "?");
-        String whole = counts + " · " + (hasLost ? texts.get("client.lost.some", lost.getAsLong()) : lost.isPresent() ? brief : texts.get("client.lost.unknown"));
-        return Optional.of(new ClientLine(List.of(target(snapshot, texts) + whole, whole, counts + " · " + brief, rough + " · " + brief, brief, ""), hasLost));
+        String whole = counts + " · "
+                + (hasLost
+                        ? texts.get("client.lost.some", lost.getAsLong())
+                        : lost.isPresent() ? brief : texts.get("client.lost.unknown"));
+        return Optional.of(new ClientLine(
+                List.of(
+                        target(snapshot, texts) + whole,
+                        whole,
+                        counts + " · " + brief,
+                        rough + " · " + brief,
+                        brief,
+                        ""),
+                hasLost));
     }
 
     /** Outside a cluster no ribbon shows where the writes go. */
@@ -44,7 +57,8 @@ record ClientLine(List<String> wordings, boolean hasLost) {
         List<ProbeReport.Target> targets = snapshot.probe().targets();
         return snapshot.topology().nodes().stream()
                 .filter(node -> targets.size() == 1 && !snapshot.topology().has(Capability.SLOTS))
-                .filter(node -> node.address().hostAndPort().equals(targets.getFirst().address()))
+                .filter(node ->
+                        node.address().hostAndPort().equals(targets.getFirst().address()))
                 .map(node -> texts.get("client.target", NodeNames.of(snapshot).of(node.id())) + " · ")
                 .findFirst()
                 .orElse("");

@@ -1,6 +1,5 @@
 package org.clusterarium.views.topology;
 
-import org.clusterarium.views.control.TabStops;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import javafx.scene.layout.VBox;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.words.Messages;
 

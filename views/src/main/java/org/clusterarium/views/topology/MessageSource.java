@@ -114,7 +114,9 @@ final class MessageSource {
                 .flatMap(host -> host.nodes().stream())
                 .collect(Collectors.toSet());
         List<TraceEvent.Failed> counted = shown.events().stream()
-                .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0 ? Stream.of(it) : Stream.empty())
+                .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0
+                        ? Stream.of(it)
+                        : Stream.empty())
                 .toList();
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : sent) {

@@ -1,29 +1,21 @@
 package org.clusterarium.views.topology;
 
-import org.clusterarium.views.control.Pill.Tone;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.LongFunction;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import org.clusterarium.model.check.Light;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.ProbeReport;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.Layout;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.NodeNames;
-import org.clusterarium.views.words.Quantities;
 
 /** The row above the picture: what has become of the client's writes, or else how to use the slot bar; and the buttons that change the view. */
 final class PictureHeader extends HBox {
@@ -62,9 +54,11 @@ final class PictureHeader extends HBox {
         int nodes = scene.actors().size();
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_IN_FULL);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
-        Optional<ClientLine> writes = ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), messages);
+        Optional<ClientLine> writes =
+                ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), messages);
         Parts.show(client, writes.isPresent());
-        pseudoClassStateChanged(Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
+        pseudoClassStateChanged(
+                Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
         line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene)));
     }
 

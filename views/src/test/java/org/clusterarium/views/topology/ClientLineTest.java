@@ -1,22 +1,23 @@
 package org.clusterarium.views.topology;
 
-import org.clusterarium.model.deployment.DeploymentSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.views.words.Messages;
 import java.util.OptionalLong;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.SampleCrowd;
 import org.clusterarium.views.SampleDeployment;
-import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ClientLineTest {
     private static final Messages TEXTS = Messages.of(TopologyView.class, "Topology", Locale.ENGLISH);
 
-    private final DeploymentSnapshot served = new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.BOOT);
+    private final DeploymentSnapshot served =
+            new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.BOOT);
 
     @Test
     void lostWritesAreToldThoughAllIsServedAgain() {
@@ -31,18 +32,25 @@ class ClientLineTest {
     void anEarlierCheckSaysNothingWhileSlotsAreAway() {
         ProbeReport.Outage running = new ProbeReport.Outage(new SlotRange(100, 199), 0, OptionalLong.empty());
         ProbeReport probe = new ProbeReport(100, 7, OptionalLong.of(0), List.of(running));
-        DeploymentSnapshot snapshot = new DeploymentSnapshot(1, served.topology(), served.hosts(), served.nodes(), served.health(), probe);
+        DeploymentSnapshot snapshot =
+                new DeploymentSnapshot(1, served.topology(), served.hosts(), served.nodes(), served.health(), probe);
 
-        assertThat(ClientLine.of(snapshot, false, TEXTS).orElseThrow().wordings().getFirst()).isEqualTo("100 acknowledged · 7 refused · losses not counted yet");
+        assertThat(ClientLine.of(snapshot, false, TEXTS)
+                        .orElseThrow()
+                        .wordings()
+                        .getFirst())
+                .isEqualTo("100 acknowledged · 7 refused · losses not counted yet");
     }
 
     @Test
     void anEarlierCheckSaysNothingWhileTheNetworkIsCut() {
-        assertThat(ClientLine.of(served, true, TEXTS).orElseThrow().wordings().getFirst()).endsWith("losses not counted yet");
+        assertThat(ClientLine.of(served, true, TEXTS).orElseThrow().wordings().getFirst())
+                .endsWith("losses not counted yet");
     }
 
     @Test
     void realServersHaveNoClient() {
-        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, TEXTS)).isEmpty();
+        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, TEXTS))
+                .isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.views.scene.Figure;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +31,7 @@ import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.scene.Actor;
+import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Moment;
@@ -145,7 +145,8 @@ class OneTruthTest {
             compareWithPicture(situation, picture, moment);
             assertThat(picture.figures().stream().anyMatch(Figure.Hatch.class::isInstance))
                     .as("hatched in the picture, " + moment)
-                    .isEqualTo(slots.contains(SlotState.CONFLICT) || shown.health().coveredSlots().size() < HashSlot.COUNT);
+                    .isEqualTo(slots.contains(SlotState.CONFLICT)
+                            || shown.health().coveredSlots().size() < HashSlot.COUNT);
         }
     }
 
