@@ -157,6 +157,7 @@ abstract class OperationCommand extends ServerCommand {
         if (evict) {
             accepted.add(PlanObstacle.TARGET_EVICTS);
             accepted.add(PlanObstacle.IMPORT_EVICTS);
+            accepted.add(PlanObstacle.TARGET_EVICTED);
         }
         if (stopWrites) {
             accepted.add(PlanObstacle.WRITES_STOP);

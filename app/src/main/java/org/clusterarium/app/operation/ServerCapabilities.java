@@ -27,6 +27,7 @@ import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -340,6 +341,13 @@ public final class ServerCapabilities {
         return target.evicts()
                 && of(move.source()).usedBytes() > target.roomBytes()
                 && target.version().filter(KnownDefect.TARGET_EMPTIED::affects).isPresent();
+    }
+
+    /** Whether the node was at its limit already, as a cache usually is. */
+    public boolean isNearlyFull(NodeId node) {
+        ServerFeatures server = of(node);
+        return server.roomBytes() < Long.MAX_VALUE
+                && NodeInfo.isNearlyFull(server.usedBytes(), server.usedBytes() + server.roomBytes());
     }
 
     /** Targets that have no room for all that their sources hold. */

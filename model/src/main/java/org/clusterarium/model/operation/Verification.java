@@ -3,6 +3,7 @@ package org.clusterarium.model.operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -38,6 +39,14 @@ public record Verification(Outcome outcome, Reason what) {
     /** The worse of the two; this one if they are equally good. */
     public Verification or(Verification other) {
         return other.outcome.compareTo(outcome) > 0 ? other : this;
+    }
+
+    /** Why the operation must stop; empty if no check has failed. */
+    public static Optional<Reason> firstFailure(List<Verification> all) {
+        return all.stream()
+                .filter(one -> one.outcome == Outcome.FAILED)
+                .map(Verification::what)
+                .findFirst();
     }
 
     /** Each kind of check that passed, once. The facts of such checks are numbers, and are added up. */

@@ -233,7 +233,8 @@ public enum PlanObstacle {
     HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
     IMPORT_EVICTS(
             "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
-    IMPORT_EVICTED("{0} has evicted keys ({1}) during the import. They are gone from the cluster. Give it more memory"),
+    TARGET_EVICTED(
+            "{0} has evicted keys ({1}) while it got new ones. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
     CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),

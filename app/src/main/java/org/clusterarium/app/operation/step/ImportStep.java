@@ -134,7 +134,7 @@ final class ImportStep extends NodeStep {
         long rise = evictedKeys - evicted.getOrDefault(master, evictedKeys);
         evicted.put(master, evictedKeys);
         if (rise > 0 && !context().options().accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
-            losses.add(Verification.failed(PlanObstacle.IMPORT_EVICTED, master, rise));
+            losses.add(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise));
         }
     }
 

@@ -16,12 +16,15 @@ import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.Throttle;
+import org.clusterarium.app.operation.verify.ServerReader;
+import org.clusterarium.app.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -48,6 +51,8 @@ public final class StepContext {
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
 
+    final TargetWatch targets;
+
     /** Newcomers that no node can have been told to forget. */
     final Set<NodeId> fresh = new TreeSet<>();
 
@@ -64,6 +69,9 @@ public final class StepContext {
         this.capabilities = capabilities;
         this.options = options;
         this.routes = capabilities.routes(now, plan, servers.secrets());
+        // the checks wait in threads of their own
+        ServerReader reader = new ServerReader(servers.gateway(), routes, StepTime.REAL);
+        targets = new TargetWatch(reader, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
     }
 
     /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */

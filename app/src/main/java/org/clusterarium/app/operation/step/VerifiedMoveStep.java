@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.verify.FormatProbe;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ServerReader;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -145,20 +147,38 @@ final class VerifiedMoveStep extends NodeStep {
     private boolean moveAndCheck(SlotSet slots) {
         MoveCheck check = check(slots);
         check.begin(replicas(), context().behind);
+        note(evictions(check), Optional.empty());
         CompletableFuture<Step> ended = new CompletableFuture<>();
         context().inbox().execute(() -> start(part(slots), ended));
         Step part = ended.join();
         List<Verification> found = check.after(part.isComplete());
+        List<Verification> evicted = evictions(check);
+        // an eviction explains missing keys and a full memory, so it is named first
+        note(
+                Stream.concat(evicted.stream(), found.stream()).toList(),
+                Verification.firstFailure(evicted).or(part::failure));
+        return part.isComplete();
+    }
+
+    /** A user who has seen the preview knows that a full cache evicts keys. The move then goes on, but its result is not verified. */
+    private List<Verification> evictions(MoveCheck check) {
+        if (!check.mayHaveKeys()) {
+            return List.of();
+        }
+        boolean isExpected = context().options().accepted().contains(PlanObstacle.TARGET_EVICTS)
+                && context().capabilities().isNearlyFull(move.target());
+        return context().targets.evictions(move.target()).stream()
+                .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
+                .toList();
+    }
+
+    /** @throws RefusedException if a failure is known, or a check has failed */
+    private void note(List<Verification> found, Optional<Reason> known) {
         context().inbox().execute(() -> results.addAll(found));
-        Optional<Reason> failure = part.failure()
-                .or(() -> found.stream()
-                        .filter(result -> result.outcome() == Verification.Outcome.FAILED)
-                        .map(Verification::what)
-                        .findFirst());
+        Optional<Reason> failure = known.or(() -> Verification.firstFailure(found));
         if (failure.isPresent()) {
             throw new RefusedException(failure.get().text(), failure.get());
         }
-        return part.isComplete();
     }
 
     private void start(Step part, CompletableFuture<Step> ended) {

@@ -1,0 +1,46 @@
+package org.clusterarium.app.operation.verify;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.NodeId;
+
+/** Watches the masters that get keys in an operation, for losses that no reply shows. Any thread may use it. Every method blocks. */
+public final class TargetWatch {
+    private static final NodeCommand STATS = NodeCommand.of("INFO", "stats");
+
+    private final ServerReader reader;
+    private final boolean mayEvict;
+    /** The counter {@code evicted_keys} of each master, as it was last read. */
+    private final Map<NodeId, Long> evicted = new ConcurrentHashMap<>();
+
+    /** @param mayEvict whether the user has accepted evictions */
+    public TargetWatch(ServerReader reader, boolean mayEvict) {
+        this.reader = reader;
+        this.mayEvict = mayEvict;
+    }
+
+    /** A failure if the master has evicted keys since the last call. A master that does not answer is compared the next time. */
+    public Optional<Verification> evictions(NodeId master) {
+        if (mayEvict) {
+            return Optional.empty();
+        }
+        InfoReply info = InfoReply.of(reader.send(reader.routes().addressOf(master), 0, List.of(STATS))
+                .getFirst());
+        OptionalLong now = info.number("evicted_keys");
+        if (now.isEmpty()) {
+            return Optional.empty();
+        }
+        long rise = now.getAsLong() - Objects.requireNonNullElse(evicted.put(master, now.getAsLong()), now.getAsLong());
+        return rise > 0
+                ? Optional.of(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise))
+                : Optional.empty();
+    }
+}
