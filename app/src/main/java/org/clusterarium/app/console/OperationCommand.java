@@ -21,6 +21,7 @@ import org.clusterarium.app.servers.survey.JoinCandidates;
 import org.clusterarium.app.storage.PlanStore;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
@@ -266,14 +267,15 @@ abstract class OperationCommand extends ServerCommand {
         }
         // after Ctrl-C, the user wants to know whether the plan had begun
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
+            ClusterGateway gateway = context(connection).gateway();
             if (yes && !stopWrites) {
-                planned.requireNo(Harm.STOP_WRITES);
+                planned.requireNo(Harm.STOP_WRITES, gateway);
             }
             if (yes && !loseWrites) {
-                planned.requireNo(Harm.LOSE_WRITES);
+                planned.requireNo(Harm.LOSE_WRITES, gateway);
             }
             if (yes && !evict) {
-                planned.requireNo(Harm.EVICT);
+                planned.requireNo(Harm.EVICT, gateway);
             }
             if (!yes) {
                 Rights.require(context(connection), planned.plan(), planned.topology());

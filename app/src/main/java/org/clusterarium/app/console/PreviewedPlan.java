@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.preflight.MoveRisks;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -18,6 +21,7 @@ import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.Quantities;
 
@@ -83,11 +87,27 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
     }
 
     /** For {@code --yes}: other users see the harm among the risks of the plan. */
-    void requireNo(Harm harm) {
+    void requireNo(Harm harm, ClusterGateway gateway) {
         for (Risk risk : preview().risks()) {
             if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {
-                throw refused(risk, harm);
+                if (risk instanceof Risk.Memory memory && !plan.moves().isEmpty()) {
+                    requireNoEviction(memory, gateway);
+                } else {
+                    throw refused(risk, harm);
+                }
             }
+        }
+    }
+
+    /** A target that does not evict loses no key. Its keys are measured before the move, which is more exact than the plan's estimate. */
+    private void requireNoEviction(Risk.Memory memory, ClusterGateway gateway) {
+        NodeAddress target = topology().node(memory.target()).orElseThrow().address();
+        InfoReply info = InfoReply.of(gateway.ask(target, NodeCommand.of("INFO", "memory")));
+        if (!info.text("maxmemory_policy").orElse("noeviction").equals("noeviction")) {
+            long used = survey.picture().factsOf(memory.target()).usedMemoryBytes();
+            long room = Math.max(0, memory.maxMemoryBytes() - used) >> 20;
+            long arriving = Math.ceilDiv(memory.usedBytesAfter() - used, 1 << 20);
+            throw refused("--evict", PlanObstacle.TARGET_EVICTS, memory.target(), room, arriving);
         }
     }
 

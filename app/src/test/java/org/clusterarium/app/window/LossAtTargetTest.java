@@ -98,4 +98,20 @@ class LossAtTargetTest {
             assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(0));
         }
     }
+
+    /** The plan estimates from all memory that the source uses. */
+    @Test
+    void aPlanThatPredictsEvictionsNeedsItsOwnOption() {
+        try (RealCluster cluster = RealCluster.start(3, 0)) {
+            cluster.send(0, "SET", TAGS[0], "value");
+            limitTarget(cluster, 500_000);
+
+            assertThat(reshard(cluster, "--slot-ranges 0-5400"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.err()).contains("would delete other keys", "--evict");
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(1));
+        }
+    }
 }

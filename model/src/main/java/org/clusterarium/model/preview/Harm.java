@@ -26,6 +26,8 @@ public enum Harm {
             case Risk.WritesNotPaused _, Risk.KeysMissing _ -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
+            case Risk.Memory memory
+            when !plan.moves().isEmpty() && memory.level() == Risk.Level.HIGH -> Optional.of(EVICT);
             // if a master is dead, any heir is better than none
             case Risk.Memory memory
             when plan.moves().isEmpty() && hasUsableMaster(memory.target(), before) -> Optional.of(EVICT);

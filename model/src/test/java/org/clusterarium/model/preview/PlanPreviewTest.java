@@ -154,6 +154,7 @@ class PlanPreviewTest {
                         new Risk.Memory(id(1), 1_400_090_000, 1_000_000_000, false),
                         new Risk.HeavySlot(plan.moves().get(0), 5, 500_000_000));
         assertThat(risks.get(0).level()).isEqualTo(Risk.Level.HIGH);
+        assertThat(Harm.of(risks.get(0), plan, topology)).contains(Harm.EVICT);
     }
 
     @Test
