@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.simulator.lab.OperatorConnection;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +116,41 @@ class LossAtTargetTest {
 
             assertThat(commands.err()).contains("would delete other keys", "--evict");
             assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(1));
+        }
+    }
+
+    /** Server 3 is the replica of the first master. */
+    private static RealCluster withReplicaThatRefusesKeys() {
+        RealCluster cluster = RealCluster.start(3, 1, "--cluster-node-timeout", "15000");
+        cluster.server(3).kill();
+        cluster.server(3)
+                .startAgainWith(
+                        "--rename-command", "RESTORE", "PUT", "--rename-command", "RESTORE-ASKING", "PUT-ASKING");
+        Eventually.isTrue(
+                "the replica follows", () -> cluster.send(3, "INFO").exact().contains("master_link_status:up"));
+        return cluster;
+    }
+
+    @Test
+    void anImportStopsAfterThePartThatAReplicaRefuses() throws Exception {
+        try (RealCluster cluster = withReplicaThatRefusesKeys();
+                RealRedis source = RealRedis.start("--enable-debug-command", "yes");
+                OperatorConnection connection = new OperatorConnection(source.address())) {
+            connection.call(NodeCommand.of("DEBUG", "POPULATE", "5000"));
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            address(cluster, 0),
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("[STOPPED]", address(cluster, 3) + " has refused");
+            assertThat(((NodeReply.Whole) connection.call(NodeCommand.of("DBSIZE"))).value())
+                    .isGreaterThan(4_000);
         }
     }
 }

@@ -300,7 +300,7 @@ public enum PlanObstacle {
     REFUSES("node {0} refuses {1}: {2}"),
     CHECKED_KEYS(
             "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
-    CHECKED_REPLICAS("the new masters and their replicas have refused no key"),
+    CHECKED_REPLICAS("the receiving masters and their replicas have refused no key"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
     CHECKED_SETTINGS("the new values were read back"),

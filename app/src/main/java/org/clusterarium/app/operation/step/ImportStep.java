@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -35,16 +35,12 @@ final class ImportStep extends NodeStep {
     private static final int SCANNED = 500;
 
     private static final int MOST_ATTEMPTS = 50;
-    private static final NodeCommand STATS = NodeCommand.of("INFO", "stats");
 
     private final PlanStep.ImportKeys step;
     private final List<NodeAddress> members;
     private final boolean replaces;
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
-    /** The counter {@code evicted_keys} of each master, as it was last read. */
-    private final Map<NodeId, Long> evicted = new TreeMap<>();
-
-    private final List<Verification> losses = new ArrayList<>();
+    private List<Verification> results = List.of();
     private List<NodeId> masters = List.of();
     private String cursor = "0";
     private BatchSize size = BatchSize.FIRST;
@@ -86,6 +82,7 @@ final class ImportStep extends NodeStep {
         for (ClusterNode master : context().now().masters()) {
             if (!master.slots().isEmpty()) {
                 rights.at(master.id(), "info", "select", "type", restore).database(addressOf(master.id()), step.into());
+                rights.atEach(context().replicasOf(master.id()), "info");
                 if (!replaces) {
                     rights.at(master.id(), "dump", "exists");
                 }
@@ -108,39 +105,24 @@ final class ImportStep extends NodeStep {
 
     @Override
     public void begin() {
-        learnOwners(() -> askOwners(INFO, replies -> {
+        learnOwners(() -> askEach(masters.stream().map(this::addressOf).toList(), INFO, replies -> {
             mayClash = !replies.stream().allMatch(ImportStep::hasNoKeys);
-            scan();
+            checkOwners(this::scan);
         }));
     }
 
-    /** Goes on unless a master has evicted keys since the last question. A master that does not answer is compared the next time. */
-    private void askOwners(NodeCommand info, Consumer<List<NodeReply>> then) {
+    /** Goes on unless a master has evicted keys, or a replica has refused some. */
+    private void checkOwners(Runnable then) {
         List<NodeId> asked = masters;
-        askEach(asked.stream().map(this::addressOf).toList(), info, replies -> {
-            for (int i = 0; i < asked.size(); i++) {
-                NodeId master = asked.get(i);
-                InfoReply.of(replies.get(i)).number("evicted_keys").ifPresent(now -> compare(master, now));
-            }
-            if (losses.isEmpty()) {
-                then.accept(replies);
-            } else {
-                fail(losses.getFirst().what());
-            }
+        hear(CompletableFuture.supplyAsync(() -> context().targets.check(asked), Thread::startVirtualThread), found -> {
+            results = found;
+            Verification.firstFailure(found).ifPresentOrElse(this::fail, then);
         });
-    }
-
-    private void compare(NodeId master, long evictedKeys) {
-        long rise = evictedKeys - evicted.getOrDefault(master, evictedKeys);
-        evicted.put(master, evictedKeys);
-        if (rise > 0 && !context().options().accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
-            losses.add(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise));
-        }
     }
 
     @Override
     public List<Verification> verifications() {
-        return List.copyOf(losses);
+        return results;
     }
 
     private static boolean hasNoKeys(NodeReply keyspace) {
@@ -171,7 +153,7 @@ final class ImportStep extends NodeStep {
             if (replies.get(0) instanceof NodeReply.Sequence answer
                     && answer.items().size() == 2) {
                 cursor = answer.items().get(0).text().orElse("0");
-                bring(answer.items().get(1).texts(), false, () -> askOwners(STATS, counters -> nextScan()));
+                bring(answer.items().get(1).texts(), false, () -> checkOwners(this::nextScan));
             } else {
                 again(this::scan, why(PlanObstacle.SOURCE_LISTS_NOTHING, said(replies.get(0))));
             }

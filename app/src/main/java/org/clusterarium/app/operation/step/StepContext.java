@@ -27,6 +27,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -71,7 +72,8 @@ public final class StepContext {
         this.routes = capabilities.routes(now, plan, servers.secrets());
         // the checks wait in threads of their own
         ServerReader reader = new ServerReader(servers.gateway(), routes, StepTime.REAL);
-        targets = new TargetWatch(reader, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
+        targets = new TargetWatch(
+                reader, this::replicasOf, behind, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
     }
 
     /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */
@@ -133,6 +135,14 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    /** Those that should answer. */
+    List<NodeId> replicasOf(NodeId master) {
+        return now.replicasOf(master).stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id)
+                .toList();
     }
 
     StepTime time() {

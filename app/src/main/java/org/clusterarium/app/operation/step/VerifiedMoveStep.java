@@ -16,7 +16,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -138,10 +137,7 @@ final class VerifiedMoveStep extends NodeStep {
     }
 
     private List<NodeId> replicas() {
-        return context().now().replicasOf(move.target()).stream()
-                .filter(ClusterNode::isUsable)
-                .map(ClusterNode::id)
-                .toList();
+        return context().replicasOf(move.target());
     }
 
     private boolean moveAndCheck(SlotSet slots) {
