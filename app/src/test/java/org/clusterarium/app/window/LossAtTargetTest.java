@@ -153,4 +153,24 @@ class LossAtTargetTest {
                     .isGreaterThan(4_000);
         }
     }
+
+    @Test
+    void aRestoreFailsIfAReplicaRefusesItsKeys() {
+        try (RealCluster cluster = withReplicaThatRefusesKeys()) {
+            String backup = folder.resolve("backup").toString();
+            cluster.send(0, "HSET", TAGS[0], "field", "value");
+            assertThat(commands.execute("cluster", "backup", address(cluster, 0), backup))
+                    .as(commands.said())
+                    .isZero();
+            cluster.send(0, "FLUSHALL");
+
+            assertThat(commands.execute("cluster", "restore", backup, address(cluster, 0), "--yes"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said())
+                    .contains(address(cluster, 3) + " has refused")
+                    .doesNotContain("[OK]");
+        }
+    }
 }
