@@ -221,6 +221,8 @@ public final class MigrationRun implements Migration {
             current.close();
             folder.deleteOtherStreams();
         }
+        // after the pause, because a replica can need seconds to catch up
+        from.side().replicaDoubts().forEach(progress::note);
         tidyUp(next);
     }
 

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.clusterarium.app.operation.verify.RefusedCommands;
 import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.app.servers.FailureText;
 import org.clusterarium.app.servers.ServerGateway;
@@ -19,10 +22,12 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -112,6 +117,32 @@ public final class Side {
                     }
                 });
         return runIds;
+    }
+
+    /** Names the replicas that may lack keys of their masters. All their refusals count, because an earlier process may have copied the keys. Blocks. */
+    List<Notice> replicaDoubts() {
+        Layout layout = last;
+        List<Notice> doubts = new ArrayList<>();
+        Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
+        layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.watcher(), server)));
+        for (NodeAddress master : layout.addresses()) {
+            InfoReply ofMaster = Objects.requireNonNull(infos.remove(master));
+            infos.forEach((server, info) -> {
+                if (info.text("master_replid").equals(ofMaster.text("master_replid"))) {
+                    doubt(server, ofMaster).ifPresent(doubts::add);
+                }
+            });
+        }
+        return doubts;
+    }
+
+    private Optional<Notice> doubt(NodeAddress replica, InfoReply ofMaster) {
+        Optional<Long> refused = RefusedCommands.awaitReplica(gateway.watcher(), replica, ofMaster)
+                .map(info -> NodeInfo.of(info).refusedWrites());
+        return refused.isEmpty()
+                ? Optional.of(Notice.of(Kind.REPLICA_BEHIND, replica.hostAndPort()))
+                : refused.filter(count -> count > 0)
+                        .map(count -> Notice.of(Kind.REPLICA_REFUSED, replica.hostAndPort(), count));
     }
 
     boolean hasSentinels() {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.app.servers.DirectSocket;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.window.Commands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.MigrationRecord;
@@ -109,6 +110,26 @@ class MigrationChecksTest {
             running.awaitFollowing();
             assertThat(running.status().comparison().differences()).isOne();
             assertThat(young.content()).isEqualTo(old.content());
+        }
+    }
+
+    @Test
+    void aSwitchIsNotVerifiedIfAReplicaOfTheTargetHasRefusedKeys() {
+        old.run("HSET hash field value");
+        String port = Integer.toString(young.seed().port());
+        try (RealRedis replica =
+                RealRedis.start("--replicaof", "127.0.0.1", port, "--rename-command", "RESTORE", "PUT")) {
+            Eventually.isTrue(
+                    "the replica follows",
+                    () -> young.info(replica.address(), "master_link_status").equals("up"));
+
+            migrate(
+                    0,
+                    "OLD NEW --switch",
+                    "Done, not verified",
+                    replica.address().hostAndPort() + " has refused");
+
+            assertThat(commands.said()).doesNotContain("[OK]");
         }
     }
 

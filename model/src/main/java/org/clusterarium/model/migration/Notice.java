@@ -57,6 +57,8 @@ public record Notice(Kind kind, List<Object> facts) {
         NOT_DELETED(Level.NOTE),
         STILL_DIFFERENT(Level.NOTE),
         STILL_WRITABLE(Level.NOTE),
+        REPLICA_BEHIND(Level.NOTE),
+        REPLICA_REFUSED(Level.NOTE),
 
         NO_ANSWER(Level.WAIT),
         NO_MASTER(Level.WAIT),
@@ -118,7 +120,14 @@ public record Notice(Kind kind, List<Object> facts) {
 
         /** Whether the result of a migration with such a note is not verified. */
         public boolean isDoubt() {
-            return List.of(NOT_TOLD, NOT_COUNTED, NOT_DELETED, STILL_DIFFERENT, STILL_WRITABLE)
+            return List.of(
+                            NOT_TOLD,
+                            NOT_COUNTED,
+                            NOT_DELETED,
+                            STILL_DIFFERENT,
+                            STILL_WRITABLE,
+                            REPLICA_BEHIND,
+                            REPLICA_REFUSED)
                     .contains(this);
         }
 

@@ -8,19 +8,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
  * Watches {@code unexpected_error_replies} at a master and its replicas. A server counts there each command of its master, or of an atomic slot migration, that it
  * refuses. Nothing else tells of that: the sender reports success, and the link stays up. Blocks.
  */
-final class RefusedCommands {
+public final class RefusedCommands {
     private static final String COUNTER = "unexpected_error_replies";
+    private static final NodeReply SILENCE = new NodeReply.Nothing();
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
@@ -41,7 +44,11 @@ final class RefusedCommands {
         this.master = master;
         this.behind = behind;
         masterBefore = reader.info(reader.routes().addressOf(master));
-        replicas.forEach(replica -> replicasBefore.put(replica, askReplica(replica)));
+        replicas.forEach(replica -> replicasBefore.put(
+                replica,
+                behind.contains(replica)
+                        ? InfoReply.of(SILENCE)
+                        : ask(reader.gateway(), reader.routes().addressOf(replica))));
     }
 
     /** Reads the counters again, when the replicas have all that the master has now. Empty for servers before 6.0, which have no counter. */
@@ -52,8 +59,7 @@ final class RefusedCommands {
         }
         Verification result = compare(master, masterBefore, now);
         for (Map.Entry<NodeId, InfoReply> replica : replicasBefore.entrySet()) {
-            result = result.or(awaitOffset(
-                            replica.getKey(), now.number("master_repl_offset").orElse(0))
+            result = result.or(caughtUp(replica.getKey(), now)
                     .map(info -> compare(replica.getKey(), replica.getValue(), info))
                     .orElse(Verification.unverified(PlanObstacle.CHECK_REPLICA_BEHIND, replica.getKey())));
         }
@@ -71,33 +77,39 @@ final class RefusedCommands {
                 : Verification.passed(PlanObstacle.CHECKED_REPLICAS);
     }
 
-    private Optional<InfoReply> awaitOffset(NodeId replica, long offset) {
+    private Optional<InfoReply> caughtUp(NodeId replica, InfoReply ofMaster) {
+        Optional<InfoReply> info = behind.contains(replica)
+                ? Optional.empty()
+                : awaitReplica(reader.gateway(), reader.routes().addressOf(replica), ofMaster);
+        if (info.isEmpty()) {
+            behind.add(replica);
+        }
+        return info;
+    }
+
+    /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds. */
+    public static Optional<InfoReply> awaitReplica(ClusterGateway gateway, NodeAddress replica, InfoReply ofMaster) {
+        long offset = ofMaster.number("master_repl_offset").orElse(0);
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-        for (long pause = POLL_INTERVAL.toNanos(); !behind.contains(replica); pause += pause / 2) {
-            InfoReply info = askReplica(replica);
+        for (long pause = POLL_INTERVAL.toNanos(); ; pause += pause / 2) {
+            InfoReply info = ask(gateway, replica);
             if (info.text("master_link_status").equals(Optional.of("up"))
                     && info.number("slave_repl_offset").orElse(-1) >= offset) {
                 return Optional.of(info);
             } else if (System.nanoTime() - deadline > 0) {
-                behind.add(replica);
+                return Optional.empty();
             }
             LockSupport.parkNanos(pause);
         }
-        return Optional.empty();
     }
 
-    /** A replica that hangs must not hold up the move. */
-    private InfoReply askReplica(NodeId replica) {
-        NodeReply silence = new NodeReply.Nothing();
-        return InfoReply.of(
-                behind.contains(replica)
-                        ? silence
-                        : reader.gateway()
-                                .send(reader.routes().addressOf(replica), NodeCommand.of("INFO"))
-                                .exceptionally(lost -> silence)
-                                .toCompletableFuture()
-                                .copy()
-                                .completeOnTimeout(silence, REPLICA_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                                .join());
+    /** The INFO of a server. It has no fields if the server does not answer within two seconds: a replica that hangs must not hold up the work. */
+    public static InfoReply ask(ClusterGateway gateway, NodeAddress server) {
+        return InfoReply.of(gateway.send(server, NodeCommand.of("INFO"))
+                .exceptionally(lost -> SILENCE)
+                .toCompletableFuture()
+                .copy()
+                .completeOnTimeout(SILENCE, REPLICA_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join());
     }
 }
