@@ -189,9 +189,7 @@ final class OperationReport implements OperationListener {
         if (console.json()) {
             console.tell(() -> document(state, journal, seconds), () -> {});
         } else {
-            String mark = state.isVerified()
-                    ? "[OK]"
-                    : phase == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
+            String mark = mark(state);
             boolean moves = !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
@@ -221,6 +219,15 @@ final class OperationReport implements OperationListener {
         }
 
         return phase == OperationPhase.DONE ? 0 : 1;
+    }
+
+    private static String mark(OperationState state) {
+        if (!state.isVerified()) {
+            return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
+        }
+        // a server without a configuration file has no place for the value, so nothing has gone wrong there
+        boolean isSaved = state.unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE);
+        return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
     }
 
     private static String wayOut(OperationState state) {

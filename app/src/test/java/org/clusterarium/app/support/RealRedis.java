@@ -51,6 +51,11 @@ public final class RealRedis implements AutoCloseable {
         return startOn(freePort(), options);
     }
 
+    /** A server that has a configuration file. */
+    public static RealRedis startWithFile(Path configuration) {
+        return startAt(List.of(TestServer.REDIS_7.server(), configuration.toString()), "127.0.0.1", freePort());
+    }
+
     public static RealRedis startOn(int port, String... options) {
         return startAt("127.0.0.1", port, options);
     }

@@ -135,7 +135,11 @@ class ProofOfResultTest {
 
             assertThat(run("cluster set-config {0} appendonly=yes", servers, List.of()))
                     .isZero();
-            assertThat(commands.out()).contains("[OK]", "Not saved: CONFIG REWRITE has failed (nodes: 3)");
+            assertThat(commands.out())
+                    .contains(
+                            "[OK]",
+                            "Not saved: CONFIG REWRITE needs a configuration file",
+                            servers.get(2).hostAndPort());
             assertThat(cluster.send(0, "INFO", "persistence").exact())
                     .contains("aof_enabled:1", "aof_rewrite_in_progress:0");
         }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,9 +127,26 @@ class SetConfigTroubleTest {
     private void assertRewriteIsSkipped() {
         run(0, "set-config timeout=77 --yes --on " + address(1));
         assertThat(commands.out())
-                .contains("Not saved: CONFIG REWRITE was skipped (nodes: 1)")
-                .doesNotContain("REWRITE has failed");
+                .contains("Done, not saved", "Not saved: CONFIG REWRITE was skipped on " + address(1))
+                .doesNotContain("REWRITE has failed", "[OK]");
         assertThat(cluster.send(1, "INFO", "commandstats").exact()).doesNotContain("config|rewrite");
+    }
+
+    @Test
+    void aFailedRewriteIsNamedWithItsReason(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("redis.conf"), "user default on nopass ~* &* +@all -config|rewrite\n");
+        try (RealRedis server = RealRedis.startWithFile(file)) {
+            String address = server.address().hostAndPort();
+
+            assertThat(commands.execute("cluster", "set-config", address, "timeout=77", "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.out())
+                    .contains("Done, not saved", "has failed on " + address, "NOPERM")
+                    .doesNotContain("[OK]");
+        }
     }
 
     @Test

@@ -144,6 +144,7 @@ public final class OperationState {
     public List<Reason> unsaved() {
         return checks().stream()
                 .filter(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE
+                        || check.what() == PlanObstacle.CHECKED_NO_FILE
                         || check.what() == PlanObstacle.CHECKED_REWRITE_SKIPPED)
                 .toList();
     }

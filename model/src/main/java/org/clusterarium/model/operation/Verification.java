@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 
@@ -49,21 +50,35 @@ public record Verification(Outcome outcome, Reason what) {
                 .findFirst();
     }
 
-    /** Each kind of check that passed, once. The facts of such checks are numbers, and are added up. */
+    /** Each kind of check that passed, once for each reason that it gives. Its numbers are added up, and its lists are joined. */
     public static List<Reason> checks(List<Verification> all) {
-        Map<PlanObstacle, Reason> sums = new LinkedHashMap<>();
+        Map<Reason, Reason> sums = new LinkedHashMap<>();
         all.stream()
                 .filter(one -> one.outcome == Outcome.PASSED)
-                .forEach(one -> sums.merge(one.what.what(), one.what, Verification::sum));
+                .forEach(one -> sums.merge(kind(one.what), one.what, Verification::sum));
         return List.copyOf(sums.values());
+    }
+
+    private static Reason kind(Reason check) {
+        return new Reason(
+                check.what(),
+                check.facts().stream().filter(Reason.class::isInstance).toList());
     }
 
     private static Reason sum(Reason one, Reason other) {
         return new Reason(
                 one.what(),
                 IntStream.range(0, one.facts().size())
-                        .<Object>mapToObj(i -> ((Number) one.facts().get(i)).longValue()
-                                + ((Number) other.facts().get(i)).longValue())
+                        .mapToObj(i -> add(one.facts().get(i), other.facts().get(i)))
                         .toList());
+    }
+
+    private static Object add(Object one, Object other) {
+        return switch (one) {
+            case Number number -> number.longValue() + ((Number) other).longValue();
+            case List<?> list ->
+                Stream.concat(list.stream(), ((List<?>) other).stream()).toList();
+            default -> one;
+        };
     }
 }

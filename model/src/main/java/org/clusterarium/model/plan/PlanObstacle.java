@@ -237,9 +237,11 @@ public enum PlanObstacle {
             "{0} has evicted keys ({1}) while it got new ones. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
-    CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),
+    CHECKED_NO_REWRITE("CONFIG REWRITE has failed on {0}, so a restart brings the old value back there: {1}"),
+    CHECKED_NO_FILE(
+            "CONFIG REWRITE needs a configuration file, and these nodes have none: {0}. A restart brings the old value back there"),
     CHECKED_REWRITE_SKIPPED(
-            "CONFIG REWRITE was skipped (nodes: {0}), because the append-only file has failed or is not written yet. A restart brings the old value back there"),
+            "CONFIG REWRITE was skipped on {0}, because the append-only file has failed or is not written yet. A restart brings the old value back there"),
     HEIR_TOO_SMALL(
             "Replica {0} has a maxmemory of {1} MB, but its master uses {2} MB. As a master it would delete keys or refuse writes. Raise its maxmemory"),
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),

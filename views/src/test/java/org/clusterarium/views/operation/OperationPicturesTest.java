@@ -180,7 +180,7 @@ class OperationPicturesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CHECKED_NO_REWRITE", "CHECKED_REWRITE_SKIPPED"})
+    @EnumSource(names = {"CHECKED_NO_REWRITE", "CHECKED_NO_FILE", "CHECKED_REWRITE_SKIPPED"})
     void aValueThatIsNotSavedHasNothingGreen(PlanObstacle rewrite) {
         picture("operation-unsaved-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
             window.staged()
@@ -193,7 +193,8 @@ class OperationPicturesTest {
             window.operations().apply();
             port.happens(
                     new OperationEvent.Begun(0),
-                    new OperationEvent.Verified(0, Verification.passed(rewrite, 1L)),
+                    new OperationEvent.Verified(
+                            0, Verification.passed(rewrite, List.of(HOST01_6381), "ERR Permission denied")),
                     new OperationEvent.Verified(0, Verification.passed(PlanObstacle.CHECKED_SETTINGS)),
                     new OperationEvent.Done(0));
             window.operations().running().pulse(1_000_000);

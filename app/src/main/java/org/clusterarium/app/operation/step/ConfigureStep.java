@@ -15,6 +15,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
 final class ConfigureStep extends NodeStep {
@@ -118,22 +119,28 @@ final class ConfigureStep extends NodeStep {
             return;
         }
         ask(step.node(), INFO, reply -> {
+            InfoReply info = InfoReply.of(reply);
+            Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
+            List<NodeId> node = List.of(step.node());
             // CONFIG REWRITE would also save an appendonly that has no file yet
-            Set<WriteObstacle> found = NodeInfo.of(InfoReply.of(reply)).obstacles();
             if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
-                end(PlanObstacle.CHECKED_REWRITE_SKIPPED);
-            } else {
-                ask(
-                        step.node(),
-                        ServerRole.REMEMBER,
-                        written ->
-                                end(written.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE));
+                end(PlanObstacle.CHECKED_REWRITE_SKIPPED, node);
+                return;
             }
+            ask(step.node(), ServerRole.REMEMBER, written -> {
+                if (written.isOk()) {
+                    end(PlanObstacle.CHECKED_REWRITE, 1L);
+                } else if (info.text("config_file").equals(Optional.of(""))) {
+                    end(PlanObstacle.CHECKED_NO_FILE, node);
+                } else {
+                    end(PlanObstacle.CHECKED_NO_REWRITE, node, said(written));
+                }
+            });
         });
     }
 
-    private void end(PlanObstacle rewrite) {
-        saved = List.of(Verification.passed(rewrite, 1L));
+    private void end(PlanObstacle rewrite, Object... facts) {
+        saved = List.of(Verification.passed(rewrite, facts));
         complete();
     }
 
