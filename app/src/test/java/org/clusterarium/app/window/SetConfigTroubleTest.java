@@ -72,6 +72,13 @@ class SetConfigTroubleTest {
     }
 
     @Test
+    void aReplicaThatDoesNotAnswerIsNoGoodReplica() {
+        cluster.server(3).kill();
+        run(1, "set-config min-replicas-to-write=1 --yes --on " + address(0));
+        assertThat(commands.err()).contains("--stop-writes");
+    }
+
+    @Test
     void aNodeThatHidesItsValueIsNamedInTheResult() {
         cluster.send(3, "ACL", "SETUSER", "default", "-config");
         run(0, "set-config timeout=77 --yes");

@@ -22,6 +22,12 @@ public enum SettingEffect {
     NO_SPARE_REPLICA(Risk.Level.MEDIUM),
     /** The node has no complete append-only file until its first rewrite has ended. */
     AOF_STARTS(Risk.Level.MEDIUM),
+    /** A node that writes snapshots refuses writes after one has failed. */
+    SNAPSHOTS(Risk.Level.MEDIUM),
+    /** As a replica, the node does not replace a master that has failed. */
+    NO_FAILOVER(Risk.Level.MEDIUM),
+    /** The node disconnects clients whose replies exceed the limit. */
+    CLIENTS_DROPPED(Risk.Level.MEDIUM),
     /** The node saves less than before. */
     PERSISTENCE_ENDS(Risk.Level.MEDIUM),
     /** A wrong login of a replica shows only when it connects again. */

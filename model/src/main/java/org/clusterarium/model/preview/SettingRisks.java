@@ -92,7 +92,8 @@ final class SettingRisks {
                 when(!value.isEmpty() && !value.equals("0"), SettingEffect.ADDRESS_ANNOUNCED);
             case "appendonly" ->
                 Optional.of(value.equals("yes") ? SettingEffect.AOF_STARTS : SettingEffect.PERSISTENCE_ENDS);
-            case "save" -> Optional.of(value.isEmpty() ? SettingEffect.PERSISTENCE_ENDS : SettingEffect.NOT_EXAMINED);
+            case "save" -> Optional.of(value.isEmpty() ? SettingEffect.PERSISTENCE_ENDS : SettingEffect.SNAPSHOTS);
+            case "cluster-replica-no-failover" -> when(value.equals("yes"), SettingEffect.NO_FAILOVER);
             case "masteruser", "primaryuser" -> Optional.of(SettingEffect.LOGIN);
             case "maxclients" -> ofNumber(value, limit -> connections(node, limit, isLower(step)));
             case "cluster-node-timeout" -> ofNumber(value, this::nodeTimeout);
@@ -102,8 +103,8 @@ final class SettingRisks {
                         isLower(step) && isBefore7(node)
                                 ? SettingEffect.REPLICA_DROPS_WRITES
                                 : SettingEffect.NOT_EXAMINED);
-            case "client-output-buffer-limit", "client-query-buffer-limit" ->
-                Optional.of(SettingEffect.REPLICATION_BUFFER);
+            case "client-output-buffer-limit" -> outputBuffer(value);
+            case "client-query-buffer-limit" -> Optional.of(SettingEffect.REPLICATION_BUFFER);
             case "port", "tls-port", "bind" ->
                 Optional.of(
                         picture.topology().has(Capability.BUS)
@@ -111,6 +112,14 @@ final class SettingRisks {
                                 : SettingEffect.ADDRESS_CHANGES);
             default -> Optional.of(SettingEffect.NOT_EXAMINED);
         };
+    }
+
+    /** Each class of clients has a hard limit, a soft limit and seconds. A limit of 0 is none. */
+    private static Optional<SettingEffect> outputBuffer(String value) {
+        if (value.matches(".*(replica|slave).*") && !value.matches(".*normal +(?!0 +0 )\\S.*")) {
+            return Optional.of(SettingEffect.REPLICATION_BUFFER);
+        }
+        return when(value.matches(".*(normal|pubsub) +(?!0 +0 )\\S.*"), SettingEffect.CLIENTS_DROPPED);
     }
 
     private static Optional<SettingEffect> ofNumber(String value, LongFunction<Optional<SettingEffect>> judge) {
@@ -171,6 +180,7 @@ final class SettingRisks {
 
     private Optional<SettingEffect> replicas(ClusterNode node, long wanted) {
         long linked = picture.topology().replicasOf(node.masterId().orElse(node.id())).stream()
+                .filter(replica -> picture.facts().containsKey(replica.id()))
                 .filter(replica ->
                         replica.isUsable() && picture.factsOf(replica.id()).masterLinkUp())
                 .count();
