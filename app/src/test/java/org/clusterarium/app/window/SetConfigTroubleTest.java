@@ -108,6 +108,13 @@ class SetConfigTroubleTest {
     }
 
     @Test
+    void aValueThatTheFirstNodeRefusesBlocksNoLaterChange() {
+        run(1, "set-config timeout=soon --yes");
+        assertThat(commands.said()).contains("refuses it", "Nothing was changed");
+        run(0, "set-config timeout=77 --yes");
+    }
+
+    @Test
     void aFailedAofIsNotSavedWithAnotherOption() throws IOException {
         blockAof(1);
         cluster.send(1, "CONFIG", "SET", "appendonly", "yes");

@@ -98,9 +98,17 @@ public final class OperationState {
                         .filter(reason -> reason.what() == PlanObstacle.SENTINEL_REFUSES
                                 || reason.what() == PlanObstacle.KEYS_ONLY_THERE
                                 || reason.what() == PlanObstacle.PROBE_REFUSED
+                                || isRefusedSetting(reason)
                                 || reason.what() == PlanObstacle.TRIAL_UNDONE
                                         && reason.all().noneMatch(harm -> harm.what() == PlanObstacle.TRIAL_EVICTS))
                         .isPresent();
+    }
+
+    /** A server that has not answered may have taken the value. */
+    private boolean isRefusedSetting(Reason reason) {
+        return operation.plan().kind() == PlanKind.CONFIGURE
+                && reason.what() == PlanObstacle.TAKES_IT_NOT
+                && reason.all().noneMatch(cause -> cause.what() == PlanObstacle.NO_REPLY);
     }
 
     /** What was noted of servers that were handed over, in order. */

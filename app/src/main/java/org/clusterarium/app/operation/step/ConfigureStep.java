@@ -74,17 +74,16 @@ final class ConfigureStep extends NodeStep {
     }
 
     private void undo(Reason harm) {
+        NodeCommand set = NodeCommand.of("CONFIG", "SET", step.parameter(), step.before());
         NodeCommand get = NodeCommand.of("CONFIG", "GET", step.parameter());
-        set(
-                step.before(),
-                () -> ask(step.node(), get, now -> {
-                    boolean isBack = ServerQuery.settings(List.of(now)).containsValue(step.before());
-                    fail(why(
-                            isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
-                            step.node(),
-                            step.parameter(),
-                            harm));
-                }));
+        askInTurn(step.node(), List.of(set, get), replies -> {
+            boolean isBack = ServerQuery.settings(List.of(replies.getLast())).containsValue(step.before());
+            fail(why(
+                    isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                    step.node(),
+                    step.parameter(),
+                    harm));
+        });
     }
 
     private void save() {
