@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,13 @@ class SetConfigTroubleTest {
     }
 
     @Test
+    void aReplicaThatDoesNotAnswerIsNoGoodReplica() {
+        cluster.server(3).kill();
+        run(1, "set-config min-replicas-to-write=1 --yes --on " + address(0));
+        assertThat(commands.err()).contains("--stop-writes");
+    }
+
+    @Test
     void aNodeThatHidesItsValueIsNamedInTheResult() {
         cluster.send(3, "ACL", "SETUSER", "default", "-config");
         run(0, "set-config timeout=77 --yes");
@@ -100,6 +108,13 @@ class SetConfigTroubleTest {
     }
 
     @Test
+    void aValueThatTheFirstNodeRefusesBlocksNoLaterChange() {
+        run(1, "set-config timeout=soon --yes");
+        assertThat(commands.said()).contains("refuses it", "Nothing was changed");
+        run(0, "set-config timeout=77 --yes");
+    }
+
+    @Test
     void aFailedAofIsNotSavedWithAnotherOption() throws IOException {
         blockAof(1);
         cluster.send(1, "CONFIG", "SET", "appendonly", "yes");
@@ -126,9 +141,26 @@ class SetConfigTroubleTest {
     private void assertRewriteIsSkipped() {
         run(0, "set-config timeout=77 --yes --on " + address(1));
         assertThat(commands.out())
-                .contains("Not saved: CONFIG REWRITE was skipped (nodes: 1)")
-                .doesNotContain("REWRITE has failed");
+                .contains("Done, not saved", "Not saved: CONFIG REWRITE was skipped on " + address(1))
+                .doesNotContain("REWRITE has failed", "[OK]");
         assertThat(cluster.send(1, "INFO", "commandstats").exact()).doesNotContain("config|rewrite");
+    }
+
+    @Test
+    void aFailedRewriteIsNamedWithItsReason(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("redis.conf"), "user default on nopass ~* &* +@all -config|rewrite\n");
+        try (RealRedis server = RealRedis.startWithFile(file)) {
+            String address = server.address().hostAndPort();
+
+            assertThat(commands.execute("cluster", "set-config", address, "timeout=77", "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.out())
+                    .contains("Done, not saved", "has failed on " + address, "NOPERM")
+                    .doesNotContain("[OK]");
+        }
     }
 
     @Test

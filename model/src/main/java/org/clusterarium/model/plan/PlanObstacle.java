@@ -233,12 +233,15 @@ public enum PlanObstacle {
     HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
     IMPORT_EVICTS(
             "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
-    IMPORT_EVICTED("{0} has evicted keys ({1}) during the import. They are gone from the cluster. Give it more memory"),
+    TARGET_EVICTED(
+            "{0} has evicted keys ({1}) while it got new ones. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
-    CHECKED_NO_REWRITE("CONFIG REWRITE has failed (nodes: {0}), so a restart brings the old value back there"),
+    CHECKED_NO_REWRITE("CONFIG REWRITE has failed on {0}, so a restart brings the old value back there: {1}"),
+    CHECKED_NO_FILE(
+            "CONFIG REWRITE needs a configuration file, and these nodes have none: {0}. A restart brings the old value back there"),
     CHECKED_REWRITE_SKIPPED(
-            "CONFIG REWRITE was skipped (nodes: {0}), because the append-only file has failed or is not written yet. A restart brings the old value back there"),
+            "CONFIG REWRITE was skipped on {0}, because the append-only file has failed or is not written yet. A restart brings the old value back there"),
     HEIR_TOO_SMALL(
             "Replica {0} has a maxmemory of {1} MB, but its master uses {2} MB. As a master it would delete keys or refuse writes. Raise its maxmemory"),
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),
@@ -299,7 +302,7 @@ public enum PlanObstacle {
     REFUSES("node {0} refuses {1}: {2}"),
     CHECKED_KEYS(
             "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
-    CHECKED_REPLICAS("the new masters and their replicas have refused no key"),
+    CHECKED_REPLICAS("the receiving masters and their replicas have refused no key"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
     CHECKED_SETTINGS("the new values were read back"),

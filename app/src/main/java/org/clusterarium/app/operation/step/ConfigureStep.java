@@ -15,6 +15,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
 final class ConfigureStep extends NodeStep {
@@ -73,17 +74,16 @@ final class ConfigureStep extends NodeStep {
     }
 
     private void undo(Reason harm) {
+        NodeCommand set = NodeCommand.of("CONFIG", "SET", step.parameter(), step.before());
         NodeCommand get = NodeCommand.of("CONFIG", "GET", step.parameter());
-        set(
-                step.before(),
-                () -> ask(step.node(), get, now -> {
-                    boolean isBack = ServerQuery.settings(List.of(now)).containsValue(step.before());
-                    fail(why(
-                            isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
-                            step.node(),
-                            step.parameter(),
-                            harm));
-                }));
+        askInTurn(step.node(), List.of(set, get), replies -> {
+            boolean isBack = ServerQuery.settings(List.of(replies.getLast())).containsValue(step.before());
+            fail(why(
+                    isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                    step.node(),
+                    step.parameter(),
+                    harm));
+        });
     }
 
     private void save() {
@@ -118,22 +118,28 @@ final class ConfigureStep extends NodeStep {
             return;
         }
         ask(step.node(), INFO, reply -> {
+            InfoReply info = InfoReply.of(reply);
+            Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
+            List<NodeId> node = List.of(step.node());
             // CONFIG REWRITE would also save an appendonly that has no file yet
-            Set<WriteObstacle> found = NodeInfo.of(InfoReply.of(reply)).obstacles();
             if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
-                end(PlanObstacle.CHECKED_REWRITE_SKIPPED);
-            } else {
-                ask(
-                        step.node(),
-                        ServerRole.REMEMBER,
-                        written ->
-                                end(written.isOk() ? PlanObstacle.CHECKED_REWRITE : PlanObstacle.CHECKED_NO_REWRITE));
+                end(PlanObstacle.CHECKED_REWRITE_SKIPPED, node);
+                return;
             }
+            ask(step.node(), ServerRole.REMEMBER, written -> {
+                if (written.isOk()) {
+                    end(PlanObstacle.CHECKED_REWRITE, 1L);
+                } else if (info.text("config_file").equals(Optional.of(""))) {
+                    end(PlanObstacle.CHECKED_NO_FILE, node);
+                } else {
+                    end(PlanObstacle.CHECKED_NO_REWRITE, node, said(written));
+                }
+            });
         });
     }
 
-    private void end(PlanObstacle rewrite) {
-        saved = List.of(Verification.passed(rewrite, 1L));
+    private void end(PlanObstacle rewrite, Object... facts) {
+        saved = List.of(Verification.passed(rewrite, facts));
         complete();
     }
 

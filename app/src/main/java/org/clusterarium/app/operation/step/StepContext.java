@@ -16,14 +16,18 @@ import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.Throttle;
+import org.clusterarium.app.operation.verify.ServerReader;
+import org.clusterarium.app.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -48,6 +52,8 @@ public final class StepContext {
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
 
+    final TargetWatch targets;
+
     /** Newcomers that no node can have been told to forget. */
     final Set<NodeId> fresh = new TreeSet<>();
 
@@ -64,6 +70,10 @@ public final class StepContext {
         this.capabilities = capabilities;
         this.options = options;
         this.routes = capabilities.routes(now, plan, servers.secrets());
+        // the checks wait in threads of their own
+        ServerReader reader = new ServerReader(servers.gateway(), routes, StepTime.REAL);
+        targets = new TargetWatch(
+                reader, this::replicasOf, behind, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
     }
 
     /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */
@@ -125,6 +135,14 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    /** Those that should answer. */
+    List<NodeId> replicasOf(NodeId master) {
+        return now.replicasOf(master).stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id)
+                .toList();
     }
 
     StepTime time() {
