@@ -246,9 +246,11 @@ final class RunningView extends VBox {
                 .limit(1)
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
         state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
-        if (all.isEmpty()) {
+        if (state.doubts().isEmpty()) {
+            // green would hide that a restart brings the old value back
+            Tone tone = state.unsaved().isEmpty() ? Tone.OK : Tone.MUTED;
             all.add(note(
-                    Tone.OK, "mdi2c-check-circle", "", words.get("running.checked", words.reasons(state.confirmed()))));
+                    tone, "mdi2c-check-circle", "", words.get("running.checked", words.reasons(state.confirmed()))));
         }
         return all;
     }

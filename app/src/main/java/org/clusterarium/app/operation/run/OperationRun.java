@@ -38,12 +38,16 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One operation from its first step to its end, over pauses and failures: the one way by which all plans are carried out. Its journal
  * is open, and so locked against others, until it is closed. {@link #run()} and {@link #resume} block; all else may be called from any thread.
  */
 public final class OperationRun implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
+
     private final OperationContext context;
     private final JournalFile journal;
     private final RunnerOptions options;
@@ -405,5 +409,14 @@ public final class OperationRun implements AutoCloseable {
     @Override
     public void close() throws IOException {
         journal.close();
+    }
+
+    /** As {@link #close}, but a failure is only logged. */
+    void closeQuietly() {
+        try {
+            close();
+        } catch (IOException e) {
+            LOG.warn("The journal {} could not be closed", journal(), e);
+        }
     }
 }

@@ -312,7 +312,7 @@ public final class OperationService implements SessionWork {
                 attempt = one.attempt(views);
             } catch (RuntimeException refused) {
                 // otherwise it could not be resumed when what is missing is there
-                giveFree(one);
+                one.closeQuietly();
                 throw refused;
             }
             return launch(one, attempt);
@@ -374,7 +374,7 @@ public final class OperationService implements SessionWork {
             Thread.currentThread().interrupt();
         }
         if (last != null) {
-            giveFree(last);
+            last.closeQuietly();
         }
         threads.shutdown();
     }
@@ -392,12 +392,12 @@ public final class OperationService implements SessionWork {
         });
         synchronized (this) {
             if (closed || running != null) {
-                giveFree(one);
+                one.closeQuietly();
                 throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
             }
             OperationRun before = run;
             if (before != null && before != one) {
-                giveFree(before);
+                before.closeQuietly();
             }
             run = one;
             running = thread;
@@ -418,15 +418,7 @@ public final class OperationService implements SessionWork {
 
     private void release(OperationRun one) {
         if (one.isOver()) {
-            giveFree(one);
-        }
-    }
-
-    private static void giveFree(OperationRun one) {
-        try {
-            one.close();
-        } catch (IOException e) {
-            LOG.warn("The journal {} could not be closed", one.journal(), e);
+            one.closeQuietly();
         }
     }
 
