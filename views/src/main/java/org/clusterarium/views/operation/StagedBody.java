@@ -2,6 +2,8 @@ package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -31,13 +33,17 @@ final class StagedBody {
     private static final int MOST_LINES = 120;
 
     private final StripContext context;
+    private final Map<SlotMove, TextField> counts;
     private final OperationWords words;
     private final Region steps;
     private final Region nodes;
     private final Region risks;
 
-    StagedBody(StripContext context, StagedPlan plan) {
+    /** @param counts the number field of each move. It outlives this body, so that a late figure does not erase what the user is typing */
+    StagedBody(StripContext context, StagedPlan plan, Map<SlotMove, TextField> counts) {
         this.context = context;
+        this.counts = counts;
+        counts.keySet().retainAll(Set.copyOf(plan.plan().moves()));
         words = context.words(plan.plan());
         PlanPreviewView preview = new PlanPreviewView(context.messages().locale());
         PlanStory story = context.teller().tell(plan.plan(), plan.preview());
@@ -107,7 +113,7 @@ final class StagedBody {
         HBox line = Parts.row(
                 "operation-line", slots, Parts.paragraph(figures.isEmpty() ? "" : "· " + String.join(" · ", figures)));
         if (plan.draft().isPresent()) {
-            line.getChildren().add(1, number(move.move()));
+            line.getChildren().add(1, counts.computeIfAbsent(move.move(), this::number));
         }
         return line;
     }

@@ -1,5 +1,9 @@
 package org.clusterarium.views.operation;
 
+import java.util.HashMap;
+import java.util.Map;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import javafx.scene.control.TextField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +39,7 @@ final class StagedView extends VBox {
     private Label looked = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
     private final Subscription subscription;
+    private final Map<SlotMove, TextField> counts = new HashMap<>();
     private final BooleanProperty folded;
 
     StagedView(StripContext context, BooleanProperty folded) {
@@ -78,7 +83,7 @@ final class StagedView extends VBox {
             if (folded.get()) {
                 parts.add(StripContext.filler());
             } else {
-                Region body = new StagedBody(context, plan.get()).scrolled();
+                Region body = new StagedBody(context, plan.get(), counts).scrolled();
                 VBox.setVgrow(body, Priority.ALWAYS);
                 parts.addAll(List.of(body, pace));
             }
@@ -86,6 +91,10 @@ final class StagedView extends VBox {
             // the way to operate goes away when it is pressed: above the last row, it moves nothing under the pointer
             parts.addAll(List.of(operate, buttons(plan.get())));
             getChildren().setAll(parts);
+            if (getScene() != null && counts.containsValue(getScene().getFocusOwner())) {
+                // the field keeps the focus only if it is in the scene before the next pulse
+                applyCss();
+            }
             update();
         } else if (looking) {
             getChildren().setAll(lookingLine());

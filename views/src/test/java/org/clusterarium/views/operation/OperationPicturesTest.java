@@ -6,6 +6,7 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6382;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
+import javafx.scene.control.TextField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -126,6 +127,23 @@ class OperationPicturesTest {
             assertThat(window.staged().staged().get()).isPresent();
             assertThat(strip().lookup("#staged-plan")).isNotNull();
             assertThat(ended.getChildrenUnmodifiable()).doesNotHaveAnyElementsOfTypes(DetailsScroll.class);
+        });
+    }
+
+    @Test
+    void aNumberThatIsBeingTypedSurvivesANewPreview() {
+        picture("operation-typing-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
+            window.staged().stageSlots(FIRST, HOST03_6381);
+            strip().applyCss();
+            TextField count = (TextField) strip().lookup("#staged-count");
+            count.requestFocus();
+            count.setText("12");
+
+            window.staged().stageReplica(HOST01_6382, HOST03_6381);
+
+            TextField shown = (TextField) strip().lookup("#staged-count");
+            assertThat(shown.getText()).isEqualTo("12");
+            assertThat(shown.getScene().getFocusOwner()).isSameAs(shown);
         });
     }
 
