@@ -195,7 +195,7 @@ class ClusterWindowTest {
         window.click("maintenance-hosts-" + host.replace('.', '-'));
         window.click("wizard-next");
         window.click("operation-apply");
-        window.awaitText("running-operation", "work on host " + host);
+        window.awaitText("running-operation", "You can work on " + host + " now");
         assertThat(masters()).noneMatch(master -> master.address().host().equals(host));
         window.picture("cluster-maintenance");
         List<ServerProcess> there = cluster.nodes().stream()

@@ -90,7 +90,9 @@ class WholeJobWindowTest {
     private void dragSlotsInOneMovement() {
         drag(window.still(() -> picture().placeOf(2_000).orElseThrow()), placeOf("C"));
         window.node("staged-count");
-        await("the figures have arrived, which move the field", () -> !window.window().staged().lookingAtKeys().get());
+        await(
+                "the figures have arrived, which move the field",
+                () -> !window.window().staged().lookingAtKeys().get());
         window.type("staged-count", "300");
         window.key(KeyCode.ENTER);
         window.awaitText("staged-summary", "300 slots");

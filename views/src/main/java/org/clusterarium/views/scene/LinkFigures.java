@@ -18,7 +18,7 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** Draws the lines between nodes that stand still: replication, whom each Sentinel holds for the master, and who knows whom in a new cluster. */
+/** Draws the lines between nodes that stand still: replication, the master that each Sentinel names, and the nodes that have met in a new cluster. */
 final class LinkFigures {
     /** Among more nodes that are grouped by host, only the arrows of one are drawn. */
     private static final int MAX_ALL_ARROWS = 20;

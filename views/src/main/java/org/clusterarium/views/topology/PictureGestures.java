@@ -114,7 +114,7 @@ final class PictureGestures {
         return Math.abs(y - lastY) <= MAX_SLOPE_ALONG * Math.abs(x - lastX);
     }
 
-    /** The button is up again. The window drops what is carried, wherever the pointer is. */
+    /** The button is up again. The window drops the carried slots or node, also outside the picture. */
     void release() {
         phase = Phase.NONE;
     }

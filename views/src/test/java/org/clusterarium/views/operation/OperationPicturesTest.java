@@ -6,7 +6,6 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6382;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
-import javafx.scene.control.TextField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +17,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
