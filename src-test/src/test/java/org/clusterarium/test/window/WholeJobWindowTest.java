@@ -216,7 +216,8 @@ class WholeJobWindowTest {
     }
 
     private void drag(Point2D from, Point2D to) {
-        window.robot().moveTo(from).press(MouseButton.PRIMARY);
+        // without a screen, JavaFX ends a drag at once if it recognises the drag in the first move
+        window.robot().moveTo(from).press(MouseButton.PRIMARY).moveBy(0, 1);
         window.robot()
                 .moveTo(to, org.testfx.robot.Motion.DIRECT)
                 .moveBy(1, 0)
