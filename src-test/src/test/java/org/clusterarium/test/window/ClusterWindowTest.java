@@ -91,7 +91,8 @@ class ClusterWindowTest {
         assertThat(slots(target)).as("nothing runs before Apply").isEqualTo(before);
         window.picture("cluster-staged");
 
-        window.onFx(() -> window.window().operations().pace().set(new OperationPace(100)));
+        // the slots hold about 200 keys: the move outlasts the slowest click on Pause
+        window.onFx(() -> window.window().operations().pace().set(new OperationPace(3)));
         window.click("operation-apply");
         Await.until("some slots have moved", 20, () -> !slots(target).equals(before));
         window.click("operation-pause");

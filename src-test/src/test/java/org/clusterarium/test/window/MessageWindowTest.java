@@ -39,9 +39,8 @@ class MessageWindowTest {
             SimulationClock clock = lab.clock().orElseThrow();
             window.key(KeyCode.F11);
             window.key(KeyCode.SPACE);
-            window.key(KeyCode.RIGHT);
             Await.until("time stands", 20, () -> clock.speed() == 0);
-            window.settle();
+            stepUntilWordsCoverANode(window);
             window.picture("message-step");
 
             List<Sprite> written = window.get(() -> written(window));
@@ -60,6 +59,25 @@ class MessageWindowTest {
                     .containsSubsequence("→", "Current epoch 6", "Slots", "5,46", "Gossip about", "bytes");
             window.onFx(card::hide);
         }
+    }
+
+    /** The hardest place for a click: the node below the words must not take it. */
+    private static void stepUntilWordsCoverANode(ConnectedWindow window) {
+        Await.until("the words of a message cover a node", 60, () -> {
+            long before = window.get(() -> window.window().moment().timeMicros().get());
+            window.key(KeyCode.RIGHT);
+            Await.until("the step is shown", 20, () -> {
+                window.settle();
+                return window.get(() -> window.window().moment().timeMicros().get()) > before;
+            });
+            return window.get(() -> written(window).stream()
+                    .map(Sprite::box)
+                    .anyMatch(box -> window.part(TopologyView.class)
+                            .scene()
+                            .layout()
+                            .nodeAt(box.middleX(), box.middleY())
+                            .isPresent()));
+        });
     }
 
     private static List<Sprite> written(ConnectedWindow window) {

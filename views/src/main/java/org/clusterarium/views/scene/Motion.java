@@ -85,6 +85,11 @@ public final class Motion {
                 .map(Map.Entry::getKey);
     }
 
+    /** Whether the words of a message cover a point. They are painted above the nodes. */
+    public boolean hasWordsAt(double x, double y) {
+        return sprites.stream().anyMatch(sprite -> sprite.hasWords() && sprite.box().contains(x, y));
+    }
+
     private void timer(Spot spot, double fraction) {
         double width = Math.min(4, spot.radius() / 4);
         double radius = spot.radius() + 1.5 * width;
