@@ -19,6 +19,19 @@ public final class Completeness {
                 && snapshot.topology().nodes().stream().allMatch(node -> isWell(node, snapshot));
     }
 
+    /** Whether nothing is missing but killed nodes, on which no slot depends any more. */
+    public static boolean isSettled(DeploymentSnapshot snapshot) {
+        return snapshot.health().ok()
+                && isServed(snapshot)
+                && snapshot.topology().nodes().stream()
+                        .allMatch(node -> isWell(node, snapshot) || isKilled(node, snapshot));
+    }
+
+    private static boolean isKilled(ClusterNode node, DeploymentSnapshot snapshot) {
+        NodeStatus status = snapshot.nodes().get(node.id());
+        return status != null && status.process() == ProcessState.KILLED && !snapshot.topology().isServing(node);
+    }
+
     /** Whether every slot is served, or every group of servers has one master that all Sentinels name. */
     static boolean isServed(DeploymentSnapshot snapshot) {
         if (snapshot.topology().has(Capability.SLOTS)) {

@@ -189,7 +189,10 @@ final class SituationReader {
     }
 
     private Optional<StoryStep> suspicion(NodeId master) {
-        return about(StoryKind.PFAIL, master);
+        // the first one, as the picture names it
+        return steps.stream()
+                .filter(step -> step.kind() == StoryKind.PFAIL && step.subject().equals(Optional.of(master)))
+                .findFirst();
     }
 
     private Optional<StoryStep> about(StoryKind kind, NodeId subject) {

@@ -183,10 +183,8 @@ public final class HealthJudge {
                 told.findings(),
                 new Health.Circumstances(
                         isUnsure, usual.acceptedKinds(), usual.inMaintenance() || underWay.isPresent()));
-        // what the operation does on purpose is no finding, but a risk for as long as it takes
-        boolean isWork = health.state() == HealthState.HEALTHY
-                && made.findings().stream().anyMatch(finding -> finding.state() != HealthState.HEALTHY)
-                && underWay.isPresent();
+        // an operation passes through states that are a risk, and the state must not flip with each of them
+        boolean isWork = health.state() == HealthState.HEALTHY && underWay.isPresent();
         return new Standing(
                 isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
                 allowance,

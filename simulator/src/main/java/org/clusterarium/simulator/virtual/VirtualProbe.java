@@ -80,6 +80,11 @@ final class VirtualProbe {
         return ledger.report();
     }
 
+    /** After a fault: the lost writes are unknown until the next {@link #verify}. */
+    void forgetCheck() {
+        ledger.forgetCheck();
+    }
+
     /** Whether some slots take no writes now. */
     boolean isOut() {
         return ledger.isOut();

@@ -78,7 +78,10 @@ final class VirtualWatch {
     void start() {
         tap.record();
         simulation.observe(sentinels);
-        run.setOnFault(fault -> timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault)));
+        run.setOnFault(fault -> {
+            run.probe().forgetCheck();
+            timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault));
+        });
         run.setOnChange(this::ask);
         recall(simulation.nowMicros());
         poll();

@@ -58,7 +58,7 @@ public final class ProbeLedger {
     private long acknowledged;
     private long refused;
     private long lost;
-    private long outagesBegun;
+    private long disturbances;
     private boolean checked;
 
     /**
@@ -129,7 +129,7 @@ public final class ProbeLedger {
         OpenOutage outage = new OpenOutage(node, SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> open[out] = outage);
         outages.add(outage);
-        outagesBegun++;
+        disturbances++;
         checked = false;
         if (outages.size() > MAX_OUTAGES) {
             outages.removeFirst();
@@ -167,13 +167,19 @@ public final class ProbeLedger {
         }
     }
 
-    synchronized long outagesBegun() {
-        return outagesBegun;
+    /** A fault can lose writes without refusing any, as a split brain does. So the count is unknown until the next check. */
+    public synchronized void forgetCheck() {
+        disturbances++;
+        checked = false;
     }
 
-    /** As {@link #checkFinished}; false, and without effect, if an outage began during the check. */
-    synchronized boolean checkFinishedAfter(long outagesWhenBegun) {
-        boolean isValid = outagesBegun == outagesWhenBegun;
+    synchronized long disturbances() {
+        return disturbances;
+    }
+
+    /** As {@link #checkFinished}; false, and without effect, if an outage or a fault began during the check. */
+    synchronized boolean checkFinishedAfter(long disturbancesBefore) {
+        boolean isValid = disturbances == disturbancesBefore;
         checked |= isValid;
         return isValid;
     }

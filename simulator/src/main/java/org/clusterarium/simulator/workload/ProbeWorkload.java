@@ -125,6 +125,11 @@ public final class ProbeWorkload implements AutoCloseable {
         }
     }
 
+    /** After a fault: {@link ProbeReport#lost()} is unknown until the next {@link #verify}. Any thread. */
+    public void forgetCheck() {
+        ledger.forgetCheck();
+    }
+
     /** What was seen so far. Cheap; from any thread. */
     public ProbeReport report() {
         return ledger.report();
@@ -142,10 +147,10 @@ public final class ProbeWorkload implements AutoCloseable {
             try {
                 boolean isRead;
                 do {
-                    long outages = ledger.outagesBegun();
+                    long disturbances = ledger.disturbances();
                     isRead = readAll();
                     // an outage meanwhile may have lost what was read before it
-                    if (isRead && ledger.checkFinishedAfter(outages)) {
+                    if (isRead && ledger.checkFinishedAfter(disturbances)) {
                         done.complete(ledger.report());
                     }
                 } while (isRead && !done.isDone());

@@ -10,14 +10,14 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Decides when acknowledged writes are looked for: once after each fault, when the cluster has been whole for a moment. */
+/** Decides when acknowledged writes are looked for: once at the start and after each fault, when the cluster has been settled for a moment. */
 public final class WriteCheck {
     private static final long CALM_MICROS = 500_000;
 
     private final Supplier<CompletionStage<ProbeReport>> verify;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile long checkedMicros;
-    private long wholeSinceMicros = Long.MAX_VALUE;
+    private long settledSinceMicros = Long.MAX_VALUE;
 
     public WriteCheck(Supplier<CompletionStage<ProbeReport>> verify) {
         this.verify = verify;
@@ -26,11 +26,11 @@ public final class WriteCheck {
     /** Looks at the newest snapshot; starts a check if it is time. Always called by the same thread; never blocks. */
     public void consider(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
-        wholeSinceMicros = Completeness.isWhole(snapshot) ? Math.min(wholeSinceMicros, now) : Long.MAX_VALUE;
+        settledSinceMicros = Completeness.isSettled(snapshot) ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = lastFault(timeline, checkedMicros);
         // what a fault does is seen a little later
-        long calmSinceMicros = Math.max(wholeSinceMicros, fault.orElse(0));
-        boolean calm = wholeSinceMicros != Long.MAX_VALUE && now - calmSinceMicros >= CALM_MICROS;
+        long calmSinceMicros = Math.max(settledSinceMicros, fault.orElse(0));
+        boolean calm = settledSinceMicros != Long.MAX_VALUE && now - calmSinceMicros >= CALM_MICROS;
         if (calm && (isUnknown(snapshot.probe()) || fault.isPresent()) && running.compareAndSet(false, true)) {
             long before = checkedMicros;
             checkedMicros = now;
@@ -44,9 +44,9 @@ public final class WriteCheck {
         }
     }
 
-    /** A busy machine interrupts writes as well, without any fault. */
+    /** So it is at the start, and after a busy machine has interrupted the writes without any fault. */
     private static boolean isUnknown(ProbeReport probe) {
-        return probe.lost().isEmpty() && !probe.outages().isEmpty();
+        return probe.lost().isEmpty() && (probe.acknowledged() > 0 || !probe.outages().isEmpty());
     }
 
     private static OptionalLong lastFault(Timeline timeline, long sinceMicros) {

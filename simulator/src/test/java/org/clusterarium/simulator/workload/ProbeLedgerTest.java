@@ -16,6 +16,17 @@ class ProbeLedgerTest {
     private final ProbeLedger ledger = new ProbeLedger();
 
     @Test
+    void aFaultMakesTheCountUnknownAndSpoilsACheckThatIsUnderWay() {
+        ledger.checkFinished();
+        long before = ledger.disturbances();
+
+        ledger.forgetCheck();
+
+        assertThat(ledger.checkFinishedAfter(before)).isFalse();
+        assertThat(ledger.report().lost()).isEmpty();
+    }
+
+    @Test
     void anOutageLastsFromTheLastAcknowledgementOfTheNodeToTheNextOneOfItsSlots() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         ledger.acknowledged(2, 11, 0, MASTER, 2_000);
@@ -145,14 +156,14 @@ class ProbeLedgerTest {
         ledger.acknowledged(5, 20, 10, MASTER, 3);
         ledger.foundAfter(5, asked, 10);
         ledger.foundAfter(6, ledger.newest(6), 0);
-        assertThat(ledger.checkFinishedAfter(ledger.outagesBegun())).isTrue();
+        assertThat(ledger.checkFinishedAfter(ledger.disturbances())).isTrue();
         assertThat(ledger.report().lost()).hasValue(1);
     }
 
     @Test
     void aCheckDuringWhichAnOutageBeganProvesNothing() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
-        long outages = ledger.outagesBegun();
+        long outages = ledger.disturbances();
         refuse(3, 5_000);
         assertThat(ledger.checkFinishedAfter(outages)).isFalse();
         assertThat(ledger.report().lost()).isEmpty();

@@ -60,6 +60,15 @@ class WriteCheckTest {
         assertThat(checks).as("it is known now").hasSize(1);
     }
 
+    @Test
+    void writesAreLookedForOnceTheFirstAreAcknowledged() {
+        ProbeReport first = new ProbeReport(10, 0, OptionalLong.empty(), List.of());
+        look(0, first);
+        look(1, first);
+
+        assertThat(checks).hasSize(1);
+    }
+
     private void look(long second) {
         look(second, ProbeReport.NONE);
     }

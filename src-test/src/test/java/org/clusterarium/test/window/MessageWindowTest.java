@@ -40,7 +40,7 @@ class MessageWindowTest {
             window.key(KeyCode.F11);
             window.key(KeyCode.SPACE);
             Await.until("time stands", 20, () -> clock.speed() == 0);
-            stepUntilWordsCoverANode(window);
+            stepUntilWordsCoverANode(window, lab);
             window.picture("message-step");
 
             List<Sprite> written = window.get(() -> written(window));
@@ -62,13 +62,13 @@ class MessageWindowTest {
     }
 
     /** The hardest place for a click: the node below the words must not take it. */
-    private static void stepUntilWordsCoverANode(ConnectedWindow window) {
+    private static void stepUntilWordsCoverANode(ConnectedWindow window, Deployment lab) {
         Await.until("the words of a message cover a node", 60, () -> {
-            long before = window.get(() -> window.window().moment().timeMicros().get());
             window.key(KeyCode.RIGHT);
             Await.until("the step is shown", 20, () -> {
+                boolean stands = lab.clock().orElseThrow().speed() == 0;
                 window.settle();
-                return window.get(() -> window.window().moment().timeMicros().get()) > before;
+                return stands && window.get(() -> window.window().moment().timeMicros().get()) == lab.nowMicros();
             });
             return window.get(() -> written(window).stream()
                     .map(Sprite::box)

@@ -8,12 +8,13 @@ import java.util.List;
  * @param startMicros when the story begins, on the clock of the deployment
  * @param story empty before any fault
  * @param later the rest of the story, while the past is shown
+ * @param next what the story waits for in the present; empty if nothing
  * @param outages stopwatches of slots that took no writes since the fault, the longest first
  * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
  */
 public record ChaosReport(
-        long startMicros, List<StorySentence> story, List<StorySentence> later, List<Stopwatch> outages, String cause) {
-    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), List.of(), "");
+        long startMicros, List<StorySentence> story, List<StorySentence> later, String next, List<Stopwatch> outages, String cause) {
+    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), "", List.of(), "");
 
     public ChaosReport {
         story = List.copyOf(story);

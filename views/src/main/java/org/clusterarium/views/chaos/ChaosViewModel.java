@@ -31,6 +31,7 @@ public final class ChaosViewModel {
     private final MomentViewModel moment;
     private final LabControl lab;
     private final StoryFormatter formatter;
+    private final MomentWriter moments;
     private final ReadOnlyObjectWrapper<List<HostControl>> hosts = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<LabControl.Obstacle>> obstacle =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -46,6 +47,7 @@ public final class ChaosViewModel {
         this.moment = moment;
         this.lab = lab;
         formatter = new StoryFormatter(language);
+        moments = new MomentWriter(language);
         updates = Subscription.combine(
                 moment.snapshot().subscribe(this::updateHosts),
                 moment.live().subscribe(value -> updateObstacle()),
@@ -166,8 +168,17 @@ public final class ChaosViewModel {
                 story.map(FailoverStory::startMicros).orElse(0L),
                 sentences,
                 story.map(known -> later(known, now)).orElse(List.of()),
+                sentences.isEmpty() ? "" : next(now),
                 outages,
                 isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
+    }
+
+    /** The past has the rest of its story instead. In a large cluster the headline says it, and once is costly enough. */
+    private String next(long now) {
+        return moment.timeline()
+                .filter(any -> moment.live().get() && moment.snapshot().get().nodes().size() <= MANY_NODES)
+                .map(timeline -> moments.write(timeline, now).next())
+                .orElse("");
     }
 
     private List<StorySentence> sentences(Optional<FailoverStory> story) {

@@ -34,6 +34,8 @@ public final class ReportView extends VBox {
     private final Messages messages;
     private final Button replay;
     private final VBox later = new VBox();
+    private final Label next = Parts.paragraph("", "muted");
+    private final HBox nextLine;
     private final Label none = new Label();
     private final VBox story = new VBox();
     private final ScrollPane scroll = new ScrollPane();
@@ -69,7 +71,10 @@ public final class ReportView extends VBox {
         none.setMinHeight(USE_PREF_SIZE);
         none.getStyleClass().add("muted");
         story.getStyleClass().add("story");
-        scroll.setContent(new VBox(card, story, later));
+        nextLine = Parts.row("story-line", Parts.fixedLabel(messages.get("story.next"), "story-time"), next);
+        nextLine.setId("story-next");
+        Parts.show(nextLine, false);
+        scroll.setContent(new VBox(card, story, nextLine, later));
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("story-scroll");
@@ -93,8 +98,8 @@ public final class ReportView extends VBox {
     protected void layoutChildren() {
         super.layoutChildren();
         scroll.layout();
-        if (story.getHeight() != shownHeight) {
-            shownHeight = story.getHeight();
+        if (story.getHeight() + nextLine.getHeight() != shownHeight) {
+            shownHeight = story.getHeight() + nextLine.getHeight();
             double seen = scroll.getViewportBounds().getHeight();
             double hidden = scroll.getContent().getLayoutBounds().getHeight() - seen;
             scroll.setVvalue(hidden <= 0 ? 0 : Math.clamp(1 - later.getHeight() / hidden, 0, 1));
@@ -110,6 +115,8 @@ public final class ReportView extends VBox {
         showStory(story, shown.story(), report.story());
         showStory(later, shown.later(), report.later());
         shown = report;
+        next.setText(WrappedAddresses.unbroken(report.next()));
+        Parts.show(nextLine, !report.next().isEmpty());
         replay.setVisible(!report.story().isEmpty());
         Parts.show(none, report.story().isEmpty());
         Parts.show(card, !report.outages().isEmpty());

@@ -56,12 +56,12 @@ public final class DoctorViewModel {
         health.opener().ifPresent(window -> window.accept(action));
     }
 
-    /** Simulated nodes have no page of their configuration. */
+    /** Simulated nodes have no pages of their configuration and their slow log. */
     private boolean isPossible(FindingAction action) {
         return health.opener().isPresent()
                 && moment.operations().isPresent()
                 && moment.live().get()
-                && (action.wizard().isPresent() || moment.clock().isEmpty());
+                && (action.wizard().isPresent() || action.page().equals("sentinels") || moment.clock().isEmpty());
     }
 
     public boolean canPlan() {

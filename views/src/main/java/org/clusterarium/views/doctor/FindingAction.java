@@ -1,5 +1,6 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.check.SentinelFinding;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServerFinding;
@@ -12,15 +13,21 @@ import org.clusterarium.views.words.Evidence;
 /**
  * The part of the window that repairs a finding.
  *
- * @param wizard empty for the page of the configuration
+ * @param wizard empty if a page opens
  * @param node with which the wizard begins
+ * @param page the id of the page; empty if a wizard opens
  */
-public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node) {
+public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, String page) {
     /** Empty where the window has no way, and where the plan of the fix repairs it. */
     static Optional<FindingAction> of(Finding finding, ClusterTopology cluster) {
         return switch (finding) {
             case Finding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
             case ServerFinding.MasterSilent f -> failOver(f.master(), cluster);
+            case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
+            case SentinelFinding.NoFitReplica f -> open(WizardKind.ADD_NODE, Optional.empty());
+            // that table shows which Sentinel differs, and lets them forget dead servers
+            case SentinelFinding f -> show("sentinels");
+            case Finding.SlowNode f -> show("slowlog");
             case Finding.SlotsUneven f -> open(WizardKind.REBALANCE, Optional.empty());
             case Finding.OneHost f -> open(WizardKind.ADD_NODE, Optional.empty());
             case ServerFinding.FewMasters f -> open(WizardKind.ADD_NODE, Optional.empty());
@@ -40,7 +47,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node) 
             case ADD_REPLICA -> open(WizardKind.ADD_NODE, node);
             case FAIL_OVER -> open(WizardKind.FAILOVER, node);
             case REPLICATE -> moveReplica(node, cluster);
-            case CONFIGURE -> Optional.of(new FindingAction(Optional.empty(), Optional.empty()));
+            case CONFIGURE -> show("configuration");
             case FIX, DECIDE, REPAIR, WAIT -> Optional.empty();
         };
     }
@@ -57,11 +64,15 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node) 
     }
 
     private static Optional<FindingAction> open(WizardKind wizard, Optional<NodeId> node) {
-        return Optional.of(new FindingAction(Optional.of(wizard), node));
+        return Optional.of(new FindingAction(Optional.of(wizard), node, ""));
+    }
+
+    private static Optional<FindingAction> show(String page) {
+        return Optional.of(new FindingAction(Optional.empty(), Optional.empty(), page));
     }
 
     /** The key of the text of its button. */
     String key() {
-        return "action." + wizard.map(WizardKind::name).orElse("configuration");
+        return "action." + wizard.map(WizardKind::name).orElse(page);
     }
 }

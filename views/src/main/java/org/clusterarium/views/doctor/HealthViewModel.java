@@ -1,5 +1,7 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.views.words.Evidence;
+import org.clusterarium.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +59,7 @@ public final class HealthViewModel {
 
     private final MomentViewModel moment;
     private final AnswerTimes answers;
+    private final BlockedNodes blocked;
     private final Supplier<Optional<OperationState>> operation;
     private final Supplier<Optional<Connections>> connections;
     private final ReadOnlyObjectWrapper<Optional<Standing>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -87,6 +90,7 @@ public final class HealthViewModel {
             Executor windowThread) {
         this.moment = moment;
         this.answers = answers;
+        blocked = new BlockedNodes(moment, windowThread);
         this.operation = operation;
         this.connections = connections;
         checking = new LatestRequest(windowThread);
@@ -145,6 +149,7 @@ public final class HealthViewModel {
         if (now == DeploymentSnapshot.EMPTY) {
             return;
         }
+        blocked.pulse(elapsedWallMicros, answers.wasLate());
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
             judged = Optional.empty();
@@ -278,14 +283,22 @@ public final class HealthViewModel {
         });
     }
 
+    /** A server's own figure counts before the one that this computer has measured. */
+    private Map<Finding, Long> slowNodes() {
+        Map<Finding, Long> slow = blocked.found();
+        List<NodeId> told = Evidence.nodes(List.copyOf(slow.keySet()));
+        answers.slowness().forEach((node, slowness) -> {
+            if (!told.contains(node)) {
+                slow.put(new Finding.SlowNode(node, slowness.micros() / MICROS_PER_MILLI), slowness.lastMicros());
+            }
+        });
+        return slow;
+    }
+
     private void tell(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
         isChecking = false;
         HealthJudge.Checked checked = checks.get();
-        Map<Finding, Long> slow = new LinkedHashMap<>();
-        answers.slowness()
-                .forEach((node, slowness) -> slow.put(
-                        new Finding.SlowNode(node, slowness.micros() / MICROS_PER_MILLI), slowness.lastMicros()));
-        Diagnosis made = checked.diagnose(slow);
+        Diagnosis made = checked.diagnose(slowNodes());
         Optional<OperationState> underWay = operation.get();
         seen.set(new Seen(
                 Optional.of(underWay.map(made::during).orElse(made)),

@@ -146,6 +146,9 @@ final class ReportWriter {
         }
         List<ClusterNode> replicas =
                 merged.nodes().stream().filter(ClusterNode::isReplica).toList();
+        if (area == Area.REPLICATION && replicas.isEmpty()) {
+            return new AreaLine(area, Condition.UNSEEN, name, texts.get("area.REPLICATION.none"));
+        }
         long silent = replicas.stream()
                 .filter(node -> diagnosis
                         .observation()

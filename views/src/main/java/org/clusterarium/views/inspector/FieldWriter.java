@@ -119,11 +119,10 @@ final class FieldWriter {
         fields.add(field("links", missing.isEmpty() ? count : count + "; " + messages.get("links.missing", missing)));
         BusLink fullest = Collections.max(links, Comparator.comparingLong(BusLink::waitingBytes));
         long waiting = links.stream().mapToLong(BusLink::waitingBytes).sum();
+        String bytes = waiting == 0 ? messages.get("sendBuffers.empty") : quantities.bytes(waiting);
+        boolean standsOut = 2 * fullest.waitingBytes() > waiting;
         fields.add(field(
-                "sendBuffers",
-                waiting == 0
-                        ? messages.get("sendBuffers.empty")
-                        : messages.get("sendBuffers.value", quantities.bytes(waiting), names.of(fullest.peer()))));
+                "sendBuffers", standsOut ? messages.get("sendBuffers.value", bytes, names.of(fullest.peer())) : bytes));
     }
 
     private void addSlots(List<Field> fields, ClusterNode node, NodeNames names) {

@@ -58,9 +58,10 @@ public final class InspectorView extends ScrollPane {
         node.show(viewModel.node().get());
         slot.show(viewModel.slot().get());
         List<javafx.scene.Node> wanted = new ArrayList<>();
-        wanted.add(viewModel.node().get().isEmpty() ? empty : node);
-        if (viewModel.slot().get().isPresent()) {
-            wanted.add(slot);
+        viewModel.node().get().ifPresent(any -> wanted.add(node));
+        viewModel.slot().get().ifPresent(any -> wanted.add(slot));
+        if (wanted.isEmpty()) {
+            wanted.add(empty);
         }
         if (!content.getChildren().equals(wanted)) {
             content.getChildren().setAll(wanted);

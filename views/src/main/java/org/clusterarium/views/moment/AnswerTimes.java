@@ -1,5 +1,6 @@
 package org.clusterarium.views.moment;
 
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class AnswerTimes {
     private final ReadOnlyObjectWrapper<Map<NodeId, Spread>> latest = new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Set<NodeId>> slow = new ReadOnlyObjectWrapper<>(Set.of());
     private long restMicros;
+    private boolean wasLate;
 
     public AnswerTimes(MomentViewModel moment) {
         this.moment = moment;
@@ -73,6 +75,11 @@ public final class AnswerTimes {
         return Map.copyOf(remembered);
     }
 
+    /** Whether any recent answer took more than a tenth of a second. The node or this computer may be the cause. */
+    public boolean wasLate() {
+        return wasLate;
+    }
+
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
@@ -94,9 +101,29 @@ public final class AnswerTimes {
                 now.put(node.id(), spread(own));
             }
         }
-        latest.set(now);
+        wasLate = now.values().stream().anyMatch(spread -> spread.worst() > QUICK_MICROS);
+        Map<NodeId, Spread> shown = new HashMap<>(now);
+        shown.putAll(unanswered());
+        latest.set(shown);
         remember(outstanding(byNode, Spread.of(now.values().stream().mapToLong(Spread::median))), now);
         slow.set(Set.copyOf(remembered.keySet()));
+    }
+
+    /** For how long each node that hangs has left a question open. Its earlier answers say nothing about it now. */
+    private Map<NodeId, Spread> unanswered() {
+        long now = moment.timeMicros().get();
+        Map<String, Long> open = questions()
+                .filter(entry -> entry.outcome().isEmpty() && now - entry.timeMicros() > SECOND_MICROS)
+                .collect(Collectors.toMap(
+                        entry -> entry.node().hostAndPort(), entry -> now - entry.timeMicros(), Math::max));
+        Map<NodeId, Spread> waits = new HashMap<>();
+        for (ClusterNode node : moment.snapshot().get().topology().nodes()) {
+            Long micros = open.get(node.address().hostAndPort());
+            if (micros != null) {
+                waits.put(node.id(), new Spread(micros, micros, micros));
+            }
+        }
+        return waits;
     }
 
     private void remember(Set<NodeId> outstanding, Map<NodeId, Spread> now) {
@@ -139,10 +166,14 @@ public final class AnswerTimes {
     /** @param second when it was asked */
     private record Answer(NodeAddress node, long second, long micros) {}
 
-    private List<Answer> recent() {
+    private Stream<CommandLog.Entry> questions() {
         long since = moment.timeMicros().get() - RECENT_MICROS;
         return moment.deployment().get().map(Deployment::commandLog).orElse(CommandLog.NONE).latest(true).stream()
-                .filter(entry -> entry.watching() && entry.timeMicros() >= since)
+                .filter(entry -> entry.watching() && entry.timeMicros() >= since);
+    }
+
+    private List<Answer> recent() {
+        return questions()
                 .flatMap(entry -> entry.outcome().filter(CommandLog.Outcome::ok).stream()
                         .map(outcome ->
                                 new Answer(entry.node(), entry.timeMicros() / SECOND_MICROS, outcome.durationMicros())))

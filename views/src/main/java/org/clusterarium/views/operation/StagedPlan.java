@@ -1,5 +1,6 @@
 package org.clusterarium.views.operation;
 
+import org.clusterarium.model.topology.SlotSet;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.OperationPace;
@@ -40,6 +41,14 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
     /** Its wishes, if more can be added and single ones taken away. */
     public Optional<PlanDraft> draft() {
         return PlanDraft.of(plan);
+    }
+
+    /** Whether this program moves any slots itself. Servers that move slots take no pace. */
+    boolean hasPace() {
+        SlotSet byServers = preview.risks().stream()
+                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return !plan.movedSlots().minus(byServers).isEmpty();
     }
 
     /** How long it takes at a pace. */

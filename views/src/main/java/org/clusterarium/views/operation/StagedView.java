@@ -78,7 +78,7 @@ final class StagedView extends VBox {
         Optional<StagedPlan> plan = model.staged().staged().get();
         boolean looking = model.staged().looking().get();
         if (plan.isPresent()) {
-            Parts.show(pace, !plan.get().plan().movedSlots().isEmpty());
+            Parts.show(pace, plan.get().hasPace());
             List<Node> parts = new ArrayList<>(header(plan.get(), looking));
             if (folded.get()) {
                 parts.add(StripContext.filler());

@@ -1,5 +1,6 @@
 package org.clusterarium.views.sentinel;
 
+import org.clusterarium.model.topology.NodeAddress;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -45,8 +46,11 @@ final class BoardWriter {
     private final Messages texts;
     private final DateTimeFormatter clock;
     private final OutlookWords words;
+    private final Function<NodeAddress, String> names;
 
-    BoardWriter(Messages texts, ZoneId zone) {
+    /** @param names what the server or Sentinel at an address is called */
+    BoardWriter(Messages texts, ZoneId zone, Function<NodeAddress, String> names) {
+        this.names = names;
         this.texts = texts;
         this.clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(zone);
         this.words = new OutlookWords(texts.locale());
@@ -75,7 +79,7 @@ final class BoardWriter {
     }
 
     private String replica(ReplicaReport replica, MasterReport master, FailoverOutlook outlook) {
-        String address = replica.instance().address().hostAndPort();
+        String address = names.apply(replica.instance().address());
         ReplicaFitness fitness = ReplicaFitness.of(replica, master);
         if (fitness != ReplicaFitness.FIT) {
             return texts.get("replica.unfit", address, words.unfit(fitness));
@@ -90,7 +94,7 @@ final class BoardWriter {
         for (SentinelReport sentinel : reports.all()) {
             boolean knowsIt = sentinel.master(name).isPresent();
             if (knowsIt || !sentinel.answers()) {
-                rows.add(new Row(sentinel.address().hostAndPort(), cells(sentinel, name, reports)));
+                rows.add(new Row(names.apply(sentinel.address()), cells(sentinel, name, reports)));
             }
         }
         return rows;
@@ -118,6 +122,8 @@ final class BoardWriter {
                             new Cell(
                                     state(sentinel, master),
                                     sentinel.inTilt() || master.instance().state() != DownState.UP);
+                        case MASTER ->
+                            new Cell(names.apply(master.instance().address()), !text.equals(column.value.apply(leading)));
                         case HEARD -> heard(Long.parseLong(text));
                         case SENTINELS -> new Cell(text, master.usableSentinels() < master.voters());
                         default -> new Cell(text, !text.equals(column.value.apply(leading)));

@@ -1,5 +1,7 @@
 package org.clusterarium.views.sentinel;
 
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.topology.NodeAddress;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +28,7 @@ public final class SentinelViewModel {
     private final MomentViewModel moment;
     private final Messages texts;
     private final Executor windowThread;
-    private final BoardWriter boards;
+    private final ZoneId zone;
     private final ReadOnlyObjectWrapper<SentinelBoard> board = new ReadOnlyObjectWrapper<>(SentinelBoard.EMPTY);
     private final ReadOnlyObjectWrapper<Optional<String>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final Subscription updates;
@@ -40,7 +42,7 @@ public final class SentinelViewModel {
         this.moment = moment;
         this.texts = texts;
         this.windowThread = windowThread;
-        this.boards = new BoardWriter(texts, zone);
+        this.zone = zone;
         this.updates = moment.snapshot().subscribe(this::show);
     }
 
@@ -96,7 +98,9 @@ public final class SentinelViewModel {
     }
 
     private void show(DeploymentSnapshot now) {
-        board.set(new SentinelBoard(boards.write(now.sentinels())));
+        boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
+        BoardWriter writer = new BoardWriter(texts, zone, isLab ? NodeNames.of(now)::ofAddress : NodeAddress::hostAndPort);
+        board.set(new SentinelBoard(writer.write(now.sentinels())));
     }
 
     public void dispose() {

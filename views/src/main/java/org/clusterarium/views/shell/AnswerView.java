@@ -1,5 +1,7 @@
 package org.clusterarium.views.shell;
 
+import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.Finding;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +96,7 @@ final class AnswerView extends HBox {
     private void show(Optional<Standing> standing) {
         setVisible(standing.isPresent());
         // without any answer, the program cannot tell what happens now
-        next.setVisible(!health.isSilent());
+        next.setVisible(!health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);
@@ -118,6 +120,14 @@ final class AnswerView extends HBox {
             Hint.explain(state, messages.get("health.help"));
             state.setAccessibleText(state.getText() + ": " + answer.getText());
         });
+    }
+
+    /** Masters that answer refuse commands. The sentence about the nodes would say that all slots are served. */
+    private static boolean isRefusing(Standing standing) {
+        return standing.health().state() == HealthState.OUTAGE
+                && standing.health().findings().stream()
+                        .filter(finding -> finding.state() == HealthState.OUTAGE)
+                        .allMatch(finding -> finding.area() == Area.SERVICE);
     }
 
     /** A sentence that is too long for its line gets smaller type, and then two lines in the same room. */

@@ -50,7 +50,7 @@ final class WizardDialogs extends StackPane {
                 .setOnAction(action -> action.wizard()
                         .ifPresentOrElse(
                                 kind -> open(kind, action.node(), Optional.empty()),
-                                () -> window.navigation().show("configuration")));
+                                () -> window.navigation().show(action.page())));
         // after the frame, which closes what is open when another deployment is shown
         deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));
     }

@@ -20,7 +20,8 @@ final class DamageLabel extends Label {
 
     /** @param hasSlots whether it is a cluster */
     void show(Damage damage, boolean hasSlots) {
-        String word = texts.get(damage == Damage.GONE && !hasSlots ? "damage.group" : "damage." + damage);
+        boolean hitsAllKeys = !hasSlots && (damage == Damage.GONE || damage == Damage.PAUSE);
+        String word = texts.get((hitsAllKeys ? "damage.group." : "damage.") + damage);
         if (!getText().equals(word)) {
             setText(word);
             setGraphic(icon(damage));

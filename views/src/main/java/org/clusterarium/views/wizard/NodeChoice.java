@@ -21,13 +21,21 @@ public final class NodeChoice {
 
     /** Offers these and no others; without an earlier choice among them the first is chosen. */
     public void offer(List<NodeOption> nodes) {
+        offerWithoutDefault(nodes);
+        if (value.get() == null && !nodes.isEmpty()) {
+            value.set(nodes.getFirst());
+        }
+    }
+
+    /** Offers these and no others; without an earlier choice among them none is chosen. */
+    public void offerWithoutDefault(List<NodeOption> nodes) {
         Optional<NodeId> before = chosen().map(NodeOption::id).or(() -> wanted);
         options.set(List.copyOf(nodes));
         Optional<NodeOption> kept = nodes.stream()
                 .filter(node -> before.equals(Optional.of(node.id())))
                 .findFirst();
         kept.ifPresent(node -> wanted = Optional.empty());
-        value.set(kept.or(() -> nodes.stream().findFirst()).orElse(null));
+        value.set(kept.orElse(null));
     }
 
     /** Pointed at by the person, but not offered so far. */

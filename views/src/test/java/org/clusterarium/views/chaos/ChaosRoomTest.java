@@ -31,7 +31,7 @@ class ChaosRoomTest {
             List<StorySentence> story = IntStream.range(0, lines)
                     .mapToObj(i -> new StorySentence(i, i + " s", "line " + i, StorySentence.Mood.GOOD))
                     .toList();
-            FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), List.of(), "")));
+            FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), "", List.of(), "")));
             FxStage.settle(stage, () -> {});
             Node newest = FxStage.onFx(() -> {
                 List<Node> shown = ((Parent) report.lookup("#story")).getChildrenUnmodifiable();

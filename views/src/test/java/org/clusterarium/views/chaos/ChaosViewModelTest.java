@@ -86,6 +86,15 @@ class ChaosViewModelTest {
     }
 
     @Test
+    void theStoryOfThePresentEndsWithWhatItWaitsFor() {
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL + 1_000_000)));
+        assertThat(chaos.report().get().next()).isEqualTo("The other masters wait for the node timeout.");
+
+        moment.seek(SampleDeployment.KILL + 500_000);
+        assertThat(chaos.report().get().next()).isEmpty();
+    }
+
+    @Test
     void withoutADeploymentNothingCanBeBroken() {
         assertThat(chaos.obstacle().get()).contains(LabControl.Obstacle.NO_DEPLOYMENT);
         lab.inject(new Fault.HealAll());

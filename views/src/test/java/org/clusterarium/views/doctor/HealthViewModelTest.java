@@ -153,7 +153,7 @@ class HealthViewModelTest {
         long end = moment.timeMicros().get() + 2_000_000;
         health.decide(before -> before.withWorkUntil(end));
         assertThat(state()).isEqualTo(HealthState.MAINTENANCE);
-        assertThat(reason()).startsWith("Work is announced until 22:13: 2 nodes are down");
+        assertThat(reason()).startsWith("Work is announced until 22:13. Meanwhile: 2 nodes are down");
 
         sample.setNow(end + 1_000_000);
         moment.pulse(0);

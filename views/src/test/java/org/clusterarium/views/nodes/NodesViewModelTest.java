@@ -60,6 +60,17 @@ class NodesViewModelTest {
         assertThat(nodes.rows().get()).filteredOn(NodeRow::isSlow).containsExactly(slow);
     }
 
+    @Test
+    void aNodeThatHangsShowsForHowLongItsQuestionIsOpen() {
+        moment.deployment().set(Optional.of(remote));
+        ClusterNode hung = moment.snapshot().get().topology().node(SampleDeployment.HOST03_6381).orElseThrow();
+        answered(hung, 0, 8, 80_000);
+        remote.sent(new CommandLog.Entry(
+                1, remote.nowMicros() - 7_000_000, hung.address(), "INFO", true, false, Optional.empty()));
+
+        assertThat(row(hung.id()).answer()).hasValue(7_000_000);
+    }
+
     /** As right after the start, when this program is still slow itself. */
     @Test
     void nobodyStandsOutWhenAllAreSlow() {

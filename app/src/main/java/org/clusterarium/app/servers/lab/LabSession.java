@@ -186,6 +186,7 @@ public final class LabSession implements AutoCloseable {
     /** Injects a fault and polls at once when it is in force; as {@link org.clusterarium.model.deployment.Lab#inject}. */
     public CompletionStage<Void> inject(Fault fault) {
         happened();
+        probe.forgetCheck();
         CompletionStage<Void> done = lab.inject(fault);
         done.whenComplete((nothing, failure) -> refresh());
         return done;

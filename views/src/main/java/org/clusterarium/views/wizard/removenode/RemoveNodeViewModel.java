@@ -52,11 +52,11 @@ public final class RemoveNodeViewModel extends WizardRequest {
     protected void fill(WizardSubject looked) {
         boolean hasBus = looked.picture().topology().has(Capability.BUS);
         resettable.set(hasBus);
-        if (node.value().get() == null && looked.lab().isPresent()) {
+        if (node.options().get().isEmpty() && looked.lab().isPresent()) {
             // the lab has started the node, so it also ends it
             shutdown.set(true);
         }
-        node.offer(Stream.concat(
+        node.offerWithoutDefault(Stream.concat(
                         looked.nodes(any -> hasBus || !any.isMaster()).stream(), looked.labSentinels().stream())
                 .toList());
     }

@@ -1,0 +1,85 @@
+package org.clusterarium.views.doctor;
+
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import java.util.stream.Collectors;
+import org.clusterarium.model.watch.Deployment;
+import java.util.concurrent.Executor;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.views.control.LatestRequest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.clusterarium.views.moment.MomentViewModel;
+import java.util.Set;
+import org.clusterarium.model.investigate.SlowCommand;
+import org.clusterarium.model.investigate.SlowLog;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds servers that long commands block again and again. Their own slow logs tell it, so the load of this computer does not count. The logs are read only
+ * after an answer came late: quiet servers are asked nothing.
+ */
+final class BlockedNodes {
+    private static final long REST_MICROS = 20_000_000;
+    private static final long RECENT_SECONDS = 60;
+    private static final long LONG_MICROS = 100_000;
+    private static final int MIN_LONG_COMMANDS = 3;
+
+    /** Watching and moving slots send these. */
+    private static final Set<String> OWN_COMMANDS = Set.of("CLUSTER", "INFO", "MIGRATE", "RESTORE-ASKING");
+
+    private final MomentViewModel moment;
+    private final LatestRequest request;
+    private SlowLog log = new SlowLog(List.of());
+    private long restMicros;
+
+    BlockedNodes(MomentViewModel moment, Executor windowThread) {
+        this.moment = moment;
+        request = new LatestRequest(windowThread);
+        moment.deployment().subscribe(another -> {
+            request.cancel();
+            log = new SlowLog(List.of());
+            restMicros = 0;
+        });
+    }
+
+    /** Called once per frame, with the wall time since the last call, and whether a recent answer came late. */
+    void pulse(long elapsedWallMicros, boolean wasLate) {
+        restMicros -= elapsedWallMicros;
+        boolean isRemote = moment.deployment().get().flatMap(Deployment::remote).isPresent();
+        if (restMicros <= 0 && wasLate && isRemote && moment.live().get()) {
+            restMicros = REST_MICROS;
+            // after a failure the next late answer asks again
+            moment.operations()
+                    .ifPresent(port ->
+                            request.await(port.investigate(Investigator::slowLog), read -> log = read, failure -> {}));
+        }
+    }
+
+    /** A finding for each blocked node, and when its last long command ended, in microseconds of Unix time. */
+    Map<Finding, Long> found() {
+        return found(log, moment.snapshot().get().topology(), moment.timeMicros().get());
+    }
+
+    static Map<Finding, Long> found(SlowLog log, ClusterTopology topology, long nowMicros) {
+        long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(nowMicros);
+        Map<String, List<SlowCommand>> byNode = log.entries().stream()
+                .filter(one -> one.micros() >= LONG_MICROS && Math.abs(nowSeconds - one.atSeconds()) <= RECENT_SECONDS)
+                .filter(one -> !OWN_COMMANDS.contains(one.words().getFirst().toUpperCase(Locale.ROOT)))
+                .collect(Collectors.groupingBy(one -> one.node().hostAndPort()));
+        Map<Finding, Long> found = new LinkedHashMap<>();
+        for (ClusterNode node : topology.nodes()) {
+            List<SlowCommand> own = byNode.getOrDefault(node.address().hostAndPort(), List.of());
+            if (own.size() >= MIN_LONG_COMMANDS) {
+                long worst = own.stream().mapToLong(SlowCommand::micros).max().orElseThrow();
+                found.put(
+                        new Finding.SlowNode(node.id(), TimeUnit.MICROSECONDS.toMillis(worst)),
+                        TimeUnit.SECONDS.toMicros(own.getFirst().atSeconds()));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,44 @@
+package org.clusterarium.views.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.check.Finding;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.model.investigate.SlowCommand;
+import org.clusterarium.model.investigate.SlowLog;
+import org.junit.jupiter.api.Test;
+
+class BlockedNodesTest {
+    private static final long NOW_SECONDS = 1_000;
+
+    private final ClusterTopology topology = new SampleDeployment(SampleDeployment.START)
+            .timeline()
+            .snapshotAt(SampleDeployment.START)
+            .topology();
+    private final ClusterNode node = topology.masters().getFirst();
+
+    @Test
+    void aScriptThatBlocksANodeAgainAndAgainIsFoundWithItsLongestTime() {
+        assertThat(found(ran("eval", 2, 200), ran("eval", 5, 650), ran("eval", 9, 300)))
+                .containsExactly(Map.entry(new Finding.SlowNode(node.id(), 650), 998_000_000L));
+    }
+
+    @Test
+    void oldCommandsShortOnesAndThoseOfThisProgramDoNotCount() {
+        for (SlowCommand third : List.of(ran("eval", 61, 650), ran("eval", 9, 99), ran("migrate", 9, 650))) {
+            assertThat(found(ran("eval", 2, 200), ran("eval", 5, 650), third)).isEmpty();
+        }
+    }
+
+    private Map<Finding, Long> found(SlowCommand... commands) {
+        return BlockedNodes.found(new SlowLog(List.of(commands)), topology, NOW_SECONDS * 1_000_000);
+    }
+
+    private SlowCommand ran(String command, long secondsAgo, long millis) {
+        return new SlowCommand(node.address(), NOW_SECONDS - secondsAgo, millis * 1_000, List.of(command), "", "");
+    }
+}

@@ -1,0 +1,32 @@
+package org.clusterarium.views.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.check.Finding;
+import java.util.List;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.model.check.SentinelFinding;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FindingActionTest {
+    private final ClusterTopology topology = new SampleDeployment(SampleDeployment.START)
+            .timeline()
+            .snapshotAt(SampleDeployment.START)
+            .topology();
+    private final NodeId master = topology.masters().getFirst().id();
+
+    @Test
+    void findingsOfSentinelsAndOfSlowNodesHaveAButton() {
+        assertThat(Stream.of(
+                                new SentinelFinding.MasterDown("main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
+                                new SentinelFinding.NoFitReplica("main", List.of()),
+                                new SentinelFinding.Dead(master, "main", 3, 2),
+                                new Finding.SlowNode(master, 650))
+                        .map(finding -> FindingAction.of(finding, topology).orElseThrow().key()))
+                .containsExactly("action.FAILOVER", "action.ADD_NODE", "action.sentinels", "action.slowlog");
+    }
+}
