@@ -2,6 +2,7 @@ package org.clusterarium.test.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.deployment.LabNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** A user before the real window on a real lab. */
 class LabWindowTest {
-    private static final LabOptions LAB = new LabOptions(3, 3, 1, 21900, 1000);
+    private static final LabOptions LAB = new LabOptions(3, 3, 1, 21900, 2000);
 
     private static LabWindow lab;
 
@@ -51,6 +52,15 @@ class LabWindowTest {
         lab.close();
     }
 
+    /** The failover of another test leaves two masters on one host. Without them, the rest is no majority. */
+    private static void beginWithOneMasterOnEachHost() throws LabStartException {
+        if (!lab.latest().topology().masters().stream()
+                .allMatch(master -> new LabNames(lab.latest().hosts()).beganAsMaster(master.id()))) {
+            closeTheWindow();
+            openTheWindow();
+        }
+    }
+
     @AfterEach
     void goLiveAndBackToTheFirstPage() {
         LabWindow.onFx(() -> {
@@ -61,7 +71,8 @@ class LabWindowTest {
     }
 
     @Test
-    void aKilledHostIsReplacedAndComesBack() {
+    void aKilledHostIsReplacedAndComesBack() throws LabStartException {
+        beginWithOneMasterOnEachHost();
         lab.click("kill-host02");
 
         Await.until(
@@ -113,7 +124,8 @@ class LabWindowTest {
     }
 
     @Test
-    void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() {
+    void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() throws LabStartException {
+        beginWithOneMasterOnEachHost();
         Await.until("writes go on", 20, () -> answers().get(Light.Question.TAKES_WRITES) == Light.Answer.YES);
         turnNetwork("host01");
 
