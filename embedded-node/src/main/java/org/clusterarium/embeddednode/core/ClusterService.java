@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.core;
 
+import java.util.function.Supplier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ public interface ClusterService {
 
     /** Whether {@code cluster_state} is ok in this node's opinion. */
     boolean stateOk();
+
+    /** The text of nodes.conf, as {@link Effect.SaveClusterConfig} describes it. */
+    Supplier<String> configText();
 
     /** Links of the bus, inbound and outbound. */
     int linkCount();

@@ -14,6 +14,14 @@ public interface NodeEnvironment extends ServerEnvironment {
 
     FunctionStore functions();
 
+    /**
+     * Saves nodes.conf before all later effects of this step. A step saves it once, with the text that it has at the end: a pipeline of commands costs one
+     * write, as with redis-server ({@code clusterBeforeSleep}).
+     *
+     * @param fsync whether the file must also survive a crash of the machine
+     */
+    void saveClusterConfig(boolean fsync);
+
     /** What commands are told that must not run in the middle of a slow script; null while none runs. */
     @Nullable
     String busy();

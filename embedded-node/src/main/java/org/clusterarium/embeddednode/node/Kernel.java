@@ -1,5 +1,6 @@
 package org.clusterarium.embeddednode.node;
 
+import org.clusterarium.embeddednode.core.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
@@ -31,6 +32,10 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     private @Nullable SlotUsage usage;
     private @Nullable Dispatcher dispatcher;
     private @Nullable Transactions transactions;
+    /** Where nodes.conf is saved among the effects of this step; -1 if it is not. */
+    private int saveAt = -1;
+
+    private boolean isSaveSynced;
     final SlowLog slowLog = new SlowLog(this);
     final Monitors monitors = new Monitors(this);
     final LatencyMonitor latency = new LatencyMonitor(this);
@@ -65,6 +70,29 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         replication = replicating;
         persistence = persisting;
         cluster = clustering;
+    }
+
+    @Override
+    public void saveClusterConfig(boolean fsync) {
+        if (saveAt < 0) {
+            saveAt = super.effects().size();
+        }
+        isSaveSynced |= fsync;
+    }
+
+    @Override
+    List<Effect> effects() {
+        List<Effect> effects = super.effects();
+        if (saveAt >= 0 && cluster != null) {
+            effects.add(saveAt, new Effect.SaveClusterConfig(cluster.configText(), isSaveSynced));
+        }
+        forgetSave();
+        return effects;
+    }
+
+    private void forgetSave() {
+        saveAt = -1;
+        isSaveSynced = false;
     }
 
     @Override
@@ -124,6 +152,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
     @Override
     void begin(long micros) {
         super.begin(micros);
+        forgetSave();
         // no key expires in the middle of a script
         if (!scripts.isRunning()) {
             databases.now(nowMillis());

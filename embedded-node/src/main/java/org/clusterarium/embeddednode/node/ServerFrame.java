@@ -61,7 +61,7 @@ abstract class ServerFrame implements ServerEnvironment {
 
     /** The effects so far; the step goes on without them. */
     List<Effect> takeEffects() {
-        List<Effect> taken = effects;
+        List<Effect> taken = effects();
         effects = new ArrayList<>();
         return taken;
     }

@@ -1,10 +1,10 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
+import java.util.function.Supplier;
 import java.util.List;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.core.CommandSpec;
-import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
@@ -181,10 +181,15 @@ public final class ClusterCore implements ClusterService {
         links.flush();
     }
 
-    /** Writes nodes.conf now. */
+    /** Writes nodes.conf before all that this step does from now on. */
     void saveConfig(boolean fsync) {
-        state.env.emit(new Effect.SaveClusterConfig(NodesConf.text(state, description), fsync));
+        state.env.saveClusterConfig(fsync);
         state.todo.saved(fsync);
+    }
+
+    @Override
+    public Supplier<String> configText() {
+        return NodesConf.text(state, description);
     }
 
     @Override
