@@ -1,7 +1,7 @@
 package org.clusterarium.embeddednode.core;
 
-import java.util.function.Supplier;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the rest of a node needs of its cluster part (package cluster). */

@@ -1,11 +1,11 @@
 package org.clusterarium.embeddednode.node;
 
-import org.clusterarium.embeddednode.core.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ClusterService;
+import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.FunctionStore;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeEnvironment;

@@ -29,8 +29,9 @@ final class SlotOwnership {
         List<Integer> lostWithKeys = new ArrayList<>();
         int lost = 0;
         BitSet claims = claimed.toBits();
+        BitSet news = newClaims(claimant, claimed);
         BitSet taken = new BitSet();
-        for (int slot = claims.nextSetBit(0); slot >= 0; slot = claims.nextSetBit(slot + 1)) {
+        for (int slot = news.nextSetBit(0); slot >= 0; slot = news.nextSetBit(slot + 1)) {
             if (!mayTake(claimant, epoch, slot)) {
                 continue;
             }
@@ -57,6 +58,11 @@ final class SlotOwnership {
         } else if (!followMasterOfMaster()) {
             lostWithKeys.forEach(slot -> LostSlotKeys.delete(state, slot));
         }
+    }
+
+    /** During a reshard each message claims thousands of slots, of which only a few are new. */
+    private static BitSet newClaims(KnownNode claimant, SlotSet claimed) {
+        return claimed.minus(claimant.slots()).toBits();
     }
 
     private boolean mayTake(KnownNode claimant, long epoch, int slot) {
@@ -86,7 +92,7 @@ final class SlotOwnership {
 
     /** Tells a node that claims slots of an owner with a larger epoch; once per message. */
     void correct(KnownNode claimant, long epoch, SlotSet claimed) {
-        BitSet claims = claimed.toBits();
+        BitSet claims = newClaims(claimant, claimed);
         for (int slot = claims.nextSetBit(0); slot >= 0; slot = claims.nextSetBit(slot + 1)) {
             KnownNode owner = state.owner(slot);
             if (owner != null && !owner.equals(claimant) && !state.isUnclaimed(slot) && owner.configEpoch > epoch) {

@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Effect;
@@ -83,6 +84,33 @@ class OwnershipTest {
                                 .contains(
                                         "[" + FOO_SLOT + "->-" + cluster.get(0).id() + "]"));
         assertThat(source.effects.get(1)).isInstanceOf(Effect.Reply.class);
+    }
+
+    @Test
+    void aPipelineOfCommandsSavesNodesConfOnceBeforeAnyoneHearsOfIt() {
+        TestCluster cluster = TestCluster.formed(3, 0);
+        TestMember target = cluster.get(0);
+        List<String> commands = new ArrayList<>();
+        for (int slot = 16_000; slot < 16_064; slot++) {
+            commands.add(
+                    "CLUSTER SETSLOT " + slot + " IMPORTING " + cluster.get(2).id());
+        }
+        // only this one raises the epoch, which must be synced before other nodes hear of it
+        commands.add("CLUSTER SETSLOT 16000 NODE " + target.id());
+        commands.add("CLUSTER SETSLOT 16001 STABLE");
+        target.effects.clear();
+
+        target.pipeline(commands);
+
+        assertThat(target.effects)
+                .filteredOn(Effect.SaveClusterConfig.class::isInstance)
+                .containsExactly(target.effects.getFirst());
+        assertThat(target.effects).anyMatch(Effect.SendBus.class::isInstance);
+        assertThat(synced(target))
+                .singleElement()
+                .asString()
+                .contains(" 0-5460 16000 [16002-<-", "[16063-<-")
+                .doesNotContain("[16001-<-");
     }
 
     @Test

@@ -112,6 +112,15 @@ final class TestMember implements NodeParts {
         return reply.toString();
     }
 
+    /** Commands that arrive together, each given as one line. */
+    void pipeline(List<String> lines) {
+        RequestDecoder decoder = new RequestDecoder();
+        decoder.authenticated(true);
+        byte[] bytes = (String.join("\r\n", lines) + "\r\n").getBytes(StandardCharsets.UTF_8);
+        decoder.feed(bytes, 0, bytes.length);
+        step(new Input.ClientCommands(CLIENT, decoder.drain()));
+    }
+
     /** CLUSTER with a sub-command given as one line. */
     String cluster(String line) {
         return ask(("CLUSTER " + line).split(" "));
