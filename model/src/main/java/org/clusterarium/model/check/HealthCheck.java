@@ -128,10 +128,10 @@ public final class HealthCheck {
      * Or it belongs to a service that promotes replicas itself.
      */
     private static List<Finding> unwatched(ClusterObservation servers) {
-        ClusterTopology merged = MergedView.of(servers.views());
-        if (merged.has(Capability.BUS)) {
+        if (MergedView.shape(servers.views()).has(Capability.BUS)) {
             return List.of();
         }
+        ClusterTopology merged = MergedView.of(servers.views());
         return merged.masters().stream()
                 .map(ClusterNode::id)
                 .filter(master -> servers.facts().containsKey(master)

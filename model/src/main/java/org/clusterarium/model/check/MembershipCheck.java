@@ -88,8 +88,8 @@ public final class MembershipCheck {
     }
 
     private void checkKnowledge() {
-        Map<NodeId, List<NodeId>> knownBy = new TreeMap<>();
-        Map<NodeId, List<NodeId>> lostBy = new TreeMap<>();
+        Map<NodeId, List<NodeId>> knownBy = new HashMap<>();
+        Map<NodeId, List<NodeId>> lostBy = new HashMap<>();
         for (NodeView view : views) {
             for (ClusterNode node : view.topology().nodes()) {
                 if (node.has(NodeFlag.HANDSHAKE)) {
@@ -101,7 +101,7 @@ public final class MembershipCheck {
                 }
             }
         }
-        knownBy.forEach((node, knowing) -> {
+        new TreeMap<>(knownBy).forEach((node, knowing) -> {
             if (merged.node(node).filter(known -> known.has(NodeFlag.NOADDR)).isPresent()) {
                 findings.add(new Finding.Ghost(node, knowing));
                 return;
@@ -130,15 +130,14 @@ public final class MembershipCheck {
      * @param merged with the address that each node that answers has now
      */
     public static boolean isSoughtElsewhere(ClusterNode listed, NodeView view, ClusterTopology merged) {
-        String now = merged.node(listed.id())
-                .filter(node -> !node.address().host().isEmpty())
-                .map(node -> node.address().hostAndPort())
-                .orElse("");
         return !listed.isReached()
                 && !listed.id().equals(view.observer())
                 && !listed.address().host().isEmpty()
-                && !now.isEmpty()
-                && !now.equals(listed.address().hostAndPort());
+                && merged.node(listed.id())
+                        .map(ClusterNode::address)
+                        .filter(now -> !now.host().isEmpty()
+                                && !now.hostAndPort().equals(listed.address().hostAndPort()))
+                        .isPresent();
     }
 
     private void checkHandshakes() {

@@ -1,10 +1,10 @@
 package org.clusterarium.model.check;
 
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -22,7 +22,7 @@ public final class MergedView {
     private MergedView() {}
 
     public static ClusterTopology of(List<NodeView> views) {
-        Map<NodeId, ClusterNode> merged = new TreeMap<>();
+        Map<NodeId, ClusterNode> merged = new HashMap<>();
         for (NodeView view : views) {
             for (ClusterNode node : view.topology().nodes()) {
                 ClusterNode known = merged.get(node.id());
@@ -36,8 +36,11 @@ public final class MergedView {
             view.topology().node(view.observer()).ifPresent(self -> merged.put(self.id(), self));
         }
         merged.replaceAll((id, node) -> judged(node, views));
-        return new ClusterTopology(
-                Shape.together(views.stream().map(view -> view.topology().shape())), List.copyOf(merged.values()));
+        return new ClusterTopology(shape(views), List.copyOf(merged.values()));
+    }
+
+    static Shape shape(List<NodeView> views) {
+        return Shape.together(views.stream().map(view -> view.topology().shape()));
     }
 
     private static ClusterNode judged(ClusterNode node, List<NodeView> views) {

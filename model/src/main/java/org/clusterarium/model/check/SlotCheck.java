@@ -3,10 +3,13 @@ package org.clusterarium.model.check;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -93,14 +96,13 @@ public final class SlotCheck {
 
     /** redis-cli's clusterManagerIsConfigConsistent: all views name the same owners for the same slots. */
     private void checkAgreement() {
-        Map<String, List<NodeId>> groups = new LinkedHashMap<>();
+        Map<Map<NodeId, SlotSet>, List<NodeId>> groups = new LinkedHashMap<>();
+        // nodes that agree share one view
+        Map<ClusterTopology, List<NodeId>> groupOf = new IdentityHashMap<>();
         for (NodeView view : views) {
-            StringBuilder signature = new StringBuilder();
-            view.topology().nodes().stream()
-                    .filter(node -> !node.slots().isEmpty())
-                    .sorted(Comparator.comparing(ClusterNode::id))
-                    .forEach(node -> signature.append(node.id()).append(node.slots()));
-            groups.computeIfAbsent(signature.toString(), key -> new ArrayList<>())
+            groupOf.computeIfAbsent(
+                            view.topology(),
+                            seen -> groups.computeIfAbsent(slotsByOwner(seen), key -> new ArrayList<>()))
                     .add(view.observer());
         }
         if (groups.size() > 1) {
@@ -108,6 +110,12 @@ public final class SlotCheck {
             bySize.sort(Comparator.comparing((List<NodeId> group) -> -group.size()));
             findings.add(new Finding.ViewsDisagree(bySize));
         }
+    }
+
+    private static Map<NodeId, SlotSet> slotsByOwner(ClusterTopology view) {
+        return view.nodes().stream()
+                .filter(node -> !node.slots().isEmpty())
+                .collect(Collectors.toMap(ClusterNode::id, ClusterNode::slots, SlotSet::plus));
     }
 
     private void checkOpenSlots() {
@@ -124,7 +132,7 @@ public final class SlotCheck {
 
     /** For each node the slots that it owns by some view. */
     private static final class SlotOwners {
-        private final Map<NodeId, SlotSet> owned = new TreeMap<>();
+        private final Map<NodeId, SlotSet> owned = new HashMap<>();
 
         void add(ClusterNode node) {
             owned.merge(node.id(), node.slots(), (known, more) -> known.equals(more) ? known : known.plus(more));
@@ -151,6 +159,7 @@ public final class SlotCheck {
             return owned.entrySet().stream()
                     .filter(entry -> entry.getValue().contains(slot))
                     .map(Map.Entry::getKey)
+                    .sorted()
                     .toList();
         }
     }

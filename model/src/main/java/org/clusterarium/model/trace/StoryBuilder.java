@@ -202,7 +202,10 @@ final class StoryBuilder {
         } else if (first == null && counts(event.by())) {
             firstSuspecter.put(event.subject(), event.by());
             add(line);
-        } else if (isUndecided && counts(event.by()) && !event.by().equals(first)) {
+        } else if (isUndecided
+                && !told.contains(List.of(line.kind(), event.subject()))
+                && !event.by().equals(first)
+                && counts(event.by())) {
             // a second master shows how masters come to agree; more of them would fill the story
             addOnce(List.of(line.kind(), event.subject()), line);
         }

@@ -231,6 +231,9 @@ public final class HealthViewModel {
             return true;
         }
         DeploymentSnapshot before = judged.get();
+        if (before == now && nodes > MANY_NODES) {
+            return sinceJudgedMicros >= HealthJudge.AGAIN_MICROS;
+        }
         boolean isSame = before == now || Examination.isAlike(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -28,6 +29,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +93,23 @@ class HealthViewModelTest {
 
         watch(SampleDeployment.END);
         assertThat(reason()).isEqualTo("2 of 3 masters are on host01");
+    }
+
+    @Test
+    void aLargeClusterThatStandsStillIsCheckedOnlyEveryFiveSeconds() {
+        SampleShapes large = new SampleShapes(60, 30, 10, true).withViews();
+        AtomicInteger checks = new AtomicInteger();
+        health.checkOn(check -> {
+            checks.incrementAndGet();
+            check.run();
+        });
+        moment.deployment().set(Optional.of(large));
+
+        for (long waited = 0; waited < 12_000_000; waited += FRAME) {
+            health.pulse(FRAME);
+        }
+
+        assertThat(checks).hasValue(3);
     }
 
     @Test

@@ -52,6 +52,24 @@ public final class SampleShapes implements Deployment {
         List.of(START, KILL, END).forEach(at -> timeline.append(snapshot(at)));
     }
 
+    /** Lets each node tell its own view at the end, as the nodes of a cluster do. */
+    public SampleShapes withViews() {
+        DeploymentSnapshot last = snapshot(END);
+        Map<NodeId, ClusterTopology> views = new LinkedHashMap<>();
+        last.nodes().keySet().forEach(node -> views.put(node, last.topology()));
+        timeline.append(new DeploymentSnapshot(
+                END,
+                last.topology(),
+                last.hosts(),
+                last.nodes(),
+                last.health(),
+                last.probe(),
+                views,
+                last.links(),
+                last.sentinels()));
+        return this;
+    }
+
     public static NodeId id(int number) {
         return new NodeId(String.format("%05x", number + 1).repeat(NodeId.LENGTH / 5));
     }
