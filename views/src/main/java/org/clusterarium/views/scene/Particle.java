@@ -43,6 +43,12 @@ public record Particle(
                 && to.equals(other.from());
     }
 
+    /** Leaves out the content: every frame hashes hundreds of messages, and each gossips about a tenth of all nodes. */
+    @Override
+    public int hashCode() {
+        return message().hashCode();
+    }
+
     /** What stays the same while it is on its way. */
     Object message() {
         return List.of(kind, from, to, sentMicros);

@@ -1,46 +1,49 @@
 package org.clusterarium.views.topology;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.views.scene.ParticlePositions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of one node among many. 200 nodes send 30,000 messages in the time for which one is drawn, and to search them takes longer than a frame. So
- * they are searched once for each step of time, and in between only the newest are.
+ * the messages of a step of time are searched again only when their number has changed.
  */
 final class NodeTraffic {
-    private static final long STEP_MICROS = 200_000;
+    private static final long STEP_MICROS = 100_000;
 
-    private record Search(Timeline timeline, NodeId node, long untilMicros) {}
+    private record Step(Timeline timeline, NodeId node, long fromMicros, int messages) {}
 
-    private @Nullable Search last;
-    private List<BusTraffic> older = List.of();
+    /** Places, because the timeline replaces a message when it arrives. */
+    private Map<Step, int[]> places = Map.of();
 
     /** What the node sent, and what was sent to it, as far as a frame of that moment can show it; in order of sending. */
     List<BusTraffic> until(Timeline timeline, NodeId node, long nowMicros) {
-        // a step behind, so that most of these messages have arrived
-        long settled = (Math.floorDiv(nowMicros, STEP_MICROS) - 1) * STEP_MICROS;
-        Search search = new Search(timeline, node, settled);
-        if (!search.equals(last)) {
-            last = search;
-            older = between(search, settled + STEP_MICROS - ParticlePositions.MAX_SHOWN_MICROS, settled);
+        Map<Step, int[]> before = places;
+        places = new HashMap<>();
+        List<BusTraffic> own = new ArrayList<>();
+        long first = Math.floorDiv(nowMicros - ParticlePositions.MAX_SHOWN_MICROS, STEP_MICROS) * STEP_MICROS;
+        for (long from = first; from <= nowMicros; from += STEP_MICROS) {
+            List<BusTraffic> all = timeline.traffic(from, Math.min(from + STEP_MICROS, nowMicros + 1));
+            Step step = new Step(timeline, node, from, all.size());
+            int[] found = Objects.requireNonNullElseGet(before.get(step), () -> search(all, node));
+            places.put(step, found);
+            Arrays.stream(found).mapToObj(all::get).forEach(own::add);
         }
-        return Stream.concat(older.stream(), between(search, settled, nowMicros + 1).stream())
-                .toList();
+        return own;
     }
 
-    private static List<BusTraffic> between(Search search, long fromMicros, long toMicros) {
-        NodeId node = search.node();
-        int hash = node.hashCode();
-        // strings remember their hashes, so these differ sooner than the ids
-        return search.timeline().traffic(fromMicros, toMicros).stream()
-                .filter(message -> message.from().hashCode() == hash
-                                && message.from().equals(node)
-                        || message.to().hashCode() == hash && message.to().equals(node))
-                .toList();
+    private static int[] search(List<BusTraffic> all, NodeId node) {
+        return IntStream.range(0, all.size())
+                .filter(place -> all.get(place).from().equals(node)
+                        || all.get(place).to().equals(node))
+                .toArray();
     }
 }

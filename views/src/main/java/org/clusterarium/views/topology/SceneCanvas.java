@@ -54,7 +54,10 @@ final class SceneCanvas {
         }
         if (isStale || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
-            painter.paint(canvas.wiped(1), overlay);
+            GraphicsContext above = canvas.wiped(1);
+            // even an empty canvas is blended into every place where a sprite has moved
+            above.getCanvas().setVisible(!overlay.isEmpty());
+            painter.paint(above, overlay);
         }
         sprites.begin();
         written.begin();

@@ -15,6 +15,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.topology.NodeId;
@@ -45,6 +46,9 @@ public final class TopologyView extends VBox implements FrameView {
     private final PicturePointer pointer;
     private final StackPane stage;
     private final Label empty;
+    /** JavaFX paints the backgrounds of all parents below whatever has moved, but skips a sibling that the canvas covers. Rounded ones cost the most. */
+    private final Region backdrop = new Region();
+
     private Optional<DragViewModel> drag = Optional.empty();
     private Optional<LabControl> lab = Optional.empty();
     private Consumer<Optional<String>> onAddNode = host -> {};
@@ -70,9 +74,17 @@ public final class TopologyView extends VBox implements FrameView {
         VBox.setVgrow(stage, Priority.ALWAYS);
         setId("picture");
         getStyleClass().addAll("panel", "picture");
-        getChildren().setAll(header, stage);
+        backdrop.getStyleClass().add("panel");
+        backdrop.setManaged(false);
+        getChildren().setAll(backdrop, header, stage);
         Parts.style(this, TopologyView.class, "Topology.css");
         setMinSize(200, 120);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        backdrop.resize(getWidth(), getHeight());
     }
 
     /** For a class: without the buttons that change the view. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.SlotRange;
@@ -52,6 +54,25 @@ class TopologyRenderTest {
         FxStage.settle(stage, view::renderFrame);
         assertThat(Files.readAllBytes(FxStage.picture(stage, "topology-moved"))).isEqualTo(before);
         FxStage.onFx(stage::close);
+    }
+
+    /** Without a graphics device, each of these layers is painted again wherever a message has moved. */
+    @Test
+    void gossipMovesOverOneCanvasAndNoRoundedBackground() {
+        TopologyViewModel model =
+                Scenes.at(new SampleDeployment(SampleDeployment.END), SampleDeployment.START + 6_000_000);
+        TopologyView view = FxStage.onFx(() -> new TopologyView(model, Locale.ENGLISH));
+        Stage stage = FxStage.show(view, Theme.DARK, 944, 480);
+        FxStage.settle(stage, view::renderFrame);
+
+        FxStage.onFx(() -> {
+            assertThat(view.motion().messages()).isNotEmpty();
+            assertThat(((Region) view.lookup(".canvas-view")).getChildrenUnmodifiable())
+                    .filteredOn(layer -> layer instanceof Canvas && layer.isVisible())
+                    .hasSize(1);
+            assertThat(view.getBackground()).isNull();
+            stage.close();
+        });
     }
 
     @Test
