@@ -1,5 +1,8 @@
 package org.clusterarium.test.bench;
 
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -116,10 +119,13 @@ public final class ClassroomSpeed {
     /** The time between two pulses of the window (p95), while a host of 200 nodes dies and the user looks at one node. */
     private long frames(Deployment simulation) {
         List<Long> pulses = new ArrayList<>();
+        List<Long> worked = new ArrayList<>();
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         AnimationTimer timer = new AnimationTimer() {
             @Override
             public void handle(long ignored) {
                 pulses.add(System.nanoTime());
+                worked.add(threads.getCurrentThreadCpuTime());
             }
         };
         NodeId observed = ask(window.moment().snapshot()::get)
@@ -131,19 +137,34 @@ public final class ClassroomSpeed {
         System.out.println("The cluster is drawn");
         think(5);
         long killed = kill(simulation);
+        long collecting = collectingMillis();
         change(timer::start);
         think(20);
         change(timer::stop);
-        long[] gaps = IntStream.range(1, pulses.size())
-                .mapToLong(i -> pulses.get(i) - pulses.get(i - 1))
+        System.out.printf(
+                "%d virtual ms in 20 s; %d pulses; the garbage collector took %d ms%n",
+                (simulation.nowMicros() - killed) / 1_000, pulses.size(), collectingMillis() - collecting);
+        gaps("processor time of the window's thread", worked);
+        return gaps("time", pulses);
+    }
+
+    private static long collectingMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+    }
+
+    /** Prints the steps of a clock that was read at each pulse, and returns their 95th percentile. In nanoseconds. */
+    private static long gaps(String clock, List<Long> readings) {
+        long[] gaps = IntStream.range(1, readings.size())
+                .mapToLong(i -> readings.get(i) - readings.get(i - 1))
                 .sorted()
                 .toArray();
+        long p95 = gaps[gaps.length * 95 / 100];
         System.out.printf(
-                "%d virtual ms in 20 s; between pulses: median %d ms, longest %d ms%n",
-                (simulation.nowMicros() - killed) / 1_000,
-                gaps[gaps.length / 2] / 1_000_000,
-                gaps[gaps.length - 1] / 1_000_000);
-        return gaps[gaps.length * 95 / 100];
+                "%s between pulses: median %.1f ms, p95 %.1f ms, longest %.1f ms%n",
+                clock, gaps[gaps.length / 2] / 1e6, p95 / 1e6, gaps[gaps.length - 1] / 1e6);
+        return p95;
     }
 
     /** Returns when the window has painted another deployment with so many nodes. */
