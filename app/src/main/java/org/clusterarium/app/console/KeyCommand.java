@@ -247,7 +247,12 @@ abstract class KeyCommand extends ServerCommand {
 
         private KeySearch search() {
             return new KeySearch(
-                    pattern, slot == null ? OptionalInt.empty() : OptionalInt.of(slot), database, most, rate);
+                    pattern,
+                    slot == null ? OptionalInt.empty() : OptionalInt.of(slot),
+                    database,
+                    most,
+                    rate,
+                    slot != null);
         }
 
         /** Returns 1 if nothing was found, or the search did not reach its end. */

@@ -8,17 +8,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandText;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand.Outcome;
+import org.clusterarium.views.console.ConsoleViewModel.Entry;
 
 /** The last commands of one gateway, in memory. Polls have a budget of their own: they would push out everything else. */
 public final class RecentCommands implements CommandLog, ExchangeListener {
     private static final int BUDGET = 2_000;
     private static final int WATCHING_BUDGET = 500;
     private static final int LONGEST_REPLY = 200;
+    private static final Set<String> KEY_FACTS = Set.of("TYPE", "PTTL", "OBJECT ENCODING", "MEMORY USAGE");
 
     private final LongSupplier nowMicros;
     private final String cliOptions;
@@ -36,10 +40,10 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
     public void sending(Exchange exchange) {
         Sent sent = new Sent(exchange, nowMicros.getAsLong(), Optional.empty());
         synchronized (this) {
-            Deque<Sent> ring = exchange.watching() ? watching : deliberate;
+            Deque<Sent> ring = isPoll(exchange) ? watching : deliberate;
             ring.addLast(sent);
             open.put(exchange.number(), sent);
-            if (ring.size() > (exchange.watching() ? WATCHING_BUDGET : BUDGET)) {
+            if (ring.size() > (isPoll(exchange) ? WATCHING_BUDGET : BUDGET)) {
                 open.remove(ring.removeFirst().exchange.number());
             }
         }
@@ -65,6 +69,11 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
                 .toList();
     }
 
+    /** A list of keys asks four questions about each of 1,000 keys. */
+    private static boolean isPoll(Exchange exchange) {
+        return exchange.watching() || KEY_FACTS.contains(exchange.command().words());
+    }
+
     private Entry entry(Sent sent) {
         Exchange exchange = sent.exchange;
         return new Entry(
@@ -72,7 +81,7 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
                 sent.timeMicros,
                 exchange.node(),
                 CommandText.redisCli(exchange.node(), cliOptions, exchange.command()),
-                exchange.watching(),
+                isPoll(exchange),
                 exchange.changes(),
                 sent.outcome);
     }

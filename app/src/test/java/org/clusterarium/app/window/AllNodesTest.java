@@ -53,7 +53,8 @@ class AllNodesTest {
 
         run("cluster slowlog " + seed);
         assertThat(commands.out())
-                .startsWith(other + " is the slowest node, with 100 % of the time of all slow commands. EVAL ")
+                .startsWith("Client 127.0.0.1 causes 100 % of the slow time.")
+                .contains("Most of it is EVAL: up to ", " on " + other + ".")
                 .contains("EVAL •••")
                 .doesNotContain("example");
         run("cluster slowlog --show values --csv " + seed);

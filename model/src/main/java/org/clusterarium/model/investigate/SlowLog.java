@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.investigate.Table.Column;
 import org.clusterarium.model.investigate.Table.Unit;
-import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * The slow logs of all nodes as one.
@@ -106,51 +105,54 @@ public record SlowLog(List<SlowCommand> entries) {
         return entries.stream().filter(entry -> entry.key(keys).isPresent()).toList();
     }
 
-    /**
-     * A key that is behind most of the slow time.
-     *
-     * @param percent of the slow time of all nodes
-     * @param count of slow commands
-     */
-    public record SlowKey(String key, long percent, int count) {}
-
-    /** Empty if no key has more than half of the slow time, or none is known. */
-    public Optional<SlowKey> slowKey(KeyPlaces keys) {
-        List<SlowCommand> known = withKey(keys);
-        if (known.isEmpty()) {
-            return Optional.empty();
-        }
-        List<SlowCommand> worst = largest(known, entry -> entry.key(keys).orElseThrow());
-        return 2 * micros(worst) > micros()
-                ? Optional.of(new SlowKey(
-                        worst.getFirst().key(keys).orElseThrow(),
-                        100 * micros(worst) / Math.max(1, micros()),
-                        worst.size()))
-                : Optional.empty();
+    /** What the commands that take most of the slow time have in common. The most telling kind comes first. */
+    public enum Cause {
+        KEY,
+        /** Its name, or else its host: a client has another port for each connection. */
+        CLIENT,
+        NODE,
+        COMMAND
     }
 
     /**
      * What takes most of the slow time.
      *
-     * @param node where, or empty if it happens on several alike
+     * @param name of the key, client, node or command
      * @param percent of the slow time of all nodes
+     * @param log its entries
+     * @param worst the slowest call of the command that takes most of its time
      */
-    public record Culprit(Optional<NodeAddress> node, long percent, String command, long worstMicros) {}
+    public record Culprit(Cause cause, String name, long percent, SlowLog log, SlowCommand worst) {}
 
-    /** Empty if nothing was slow. A node is blamed if it has more than half of the slow time, otherwise a command. */
-    public Optional<Culprit> culprit() {
-        if (entries.isEmpty()) {
+    /**
+     * The first cause that has more than half of the slow time, otherwise a command. Empty if nothing was slow.
+     *
+     * @param keys {@link KeyPlaces#NONE} if keys may not be seen
+     */
+    public Optional<Culprit> culprit(KeyPlaces keys) {
+        return Stream.of(Cause.values())
+                .flatMap(cause -> culprit(cause, keys).stream())
+                .filter(found ->
+                        found.cause() == Cause.COMMAND || 2 * found.log().micros() > micros())
+                .findFirst();
+    }
+
+    private Optional<Culprit> culprit(Cause cause, KeyPlaces keys) {
+        Function<SlowCommand, String> name = entry -> switch (cause) {
+            case KEY -> entry.key(keys).orElse("");
+            case CLIENT -> entry.name().isEmpty() ? entry.client().replaceFirst("^\\?:0$|:\\d+$", "") : entry.name();
+            case NODE -> entry.node().hostAndPort();
+            case COMMAND -> entry.command();
+        };
+        List<SlowCommand> named =
+                entries.stream().filter(entry -> !name.apply(entry).isEmpty()).toList();
+        if (named.isEmpty()) {
             return Optional.empty();
         }
-        List<SlowCommand> ofNode = largest(entries, SlowCommand::node);
-        boolean isNode = 2 * micros(ofNode) > micros();
-        List<SlowCommand> ofCommand = largest(isNode ? ofNode : entries, SlowCommand::command);
-        SlowCommand worst = worst(ofCommand);
-        return Optional.of(new Culprit(
-                isNode ? Optional.of(worst.node()) : Optional.empty(),
-                100 * micros(isNode ? ofNode : ofCommand) / Math.max(1, micros()),
-                worst.command(),
-                worst.micros()));
+        List<SlowCommand> own = largest(named, name);
+        SlowCommand worst = worst(largest(own, SlowCommand::command));
+        long percent = 100 * micros(own) / Math.max(1, micros());
+        return Optional.of(new Culprit(cause, name.apply(worst), percent, new SlowLog(own), worst));
     }
 
     private static <K> Map<K, List<SlowCommand>> groups(List<SlowCommand> all, Function<SlowCommand, K> by) {

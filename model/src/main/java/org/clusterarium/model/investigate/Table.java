@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.clusterarium.model.text.PlainText;
 
 /**
@@ -19,6 +23,9 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
 
     /** Spreadsheets would carry such texts out, and strangers choose the names of clients. */
     private static final Pattern FORMULA = Pattern.compile("[=+@-](?![0-9.]+$).*");
+
+    /** Together with the first column, these say what a row is about. */
+    private static final Set<String> IDENTITY = Set.of("node", "id", "client");
 
     /** @param name in CSV and JSON; scripts rely on it */
     public record Column(String name, Unit unit) {}
@@ -72,6 +79,27 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
                 .filter(row -> row.stream()
                         .anyMatch(cell -> wanted.matcher(cell.toString()).matches()))
                 .toList());
+    }
+
+    /** The numbers of a column, without unknown cells; none if the index is negative. */
+    public DoubleStream numbers(int column) {
+        return rows.stream()
+                .filter(row -> column >= 0 && row.get(column) instanceof Number)
+                .mapToDouble(row -> ((Number) row.get(column)).doubleValue());
+    }
+
+    /** What has become of a row of an earlier result: of the rows about the same thing, the one that has changed least. */
+    public Optional<List<Object>> successorOf(List<Object> earlier) {
+        return rows.stream()
+                .filter(row -> row.size() == earlier.size()
+                        && changes(row, earlier)
+                                .noneMatch(at -> at == 0
+                                        || IDENTITY.contains(columns.get(at).name())))
+                .min(Comparator.comparingLong(row -> changes(row, earlier).count()));
+    }
+
+    private static IntStream changes(List<Object> row, List<Object> earlier) {
+        return IntStream.range(0, row.size()).filter(at -> !row.get(at).equals(earlier.get(at)));
     }
 
     private Table with(List<List<Object>> others) {

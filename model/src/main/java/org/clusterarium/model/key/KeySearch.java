@@ -2,6 +2,7 @@ package org.clusterarium.model.key;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.investigate.Table.Column;
@@ -12,11 +13,12 @@ import org.clusterarium.model.topology.NodeAddress;
  * Which keys to look for.
  *
  * @param pattern of their names, with {@code *}, {@code ?} and {@code [ab]}, as SCAN knows it
- * @param slot only its keys, all of them and with their sizes; empty for the keys of all masters
+ * @param slot only its keys; empty for the keys of all masters
  * @param most keys to find
  * @param perSecond most questions to each master in a second, each of which looks at about 1,000 names
+ * @param withFacts whether the servers are asked for type, size and expiry of each key that is found
  */
-public record KeySearch(String pattern, OptionalInt slot, int database, int most, int perSecond) {
+public record KeySearch(String pattern, OptionalInt slot, int database, int most, int perSecond, boolean withFacts) {
     /** With fewer than 20 questions a second, a search takes less than a hundredth of a server's time. */
     public static final int GENTLE = 15;
 
@@ -26,8 +28,13 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
             new Column("slot", Unit.COUNT),
             new Column("node", Unit.TEXT));
 
-    /** @param bytes of memory; -1 if it was not asked for */
-    public record Found(KeyId key, NodeAddress node, long bytes) {}
+    /** @param facts without the number of elements; empty if they were not asked for, the server refused, or the key is gone */
+    public record Found(KeyId key, NodeAddress node, Optional<KeyDetails.Facts> facts) {
+        /** Of memory; -1 if unknown. */
+        public long bytes() {
+            return facts.map(KeyDetails.Facts::bytes).orElse(-1L);
+        }
+    }
 
     /** Hears of keys as they are found; called by one thread at a time. */
     public interface Listener {

@@ -170,7 +170,7 @@ final class NamePrefix {
     /** The prefix without its last part; empty if it has only one. */
     static String parent(String prefix) {
         int end = prefix.length() - 1;
-        while (end > 0 && KINDS[prefix.charAt(end - 1) & 0xff] != SEPARATOR) {
+        while (end > 0 && KINDS[Math.min(prefix.charAt(end - 1), 0xff)] != SEPARATOR) {
             end--;
         }
         return prefix.substring(0, Math.max(0, end));

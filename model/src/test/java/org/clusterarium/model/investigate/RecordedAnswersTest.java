@@ -30,11 +30,13 @@ class RecordedAnswersTest {
         assertThat(newest.text(Arguments.NONE, keys)).isEqualTo("EVAL •••");
         assertThat(newest.text(Arguments.KEYS, keys)).isEqualTo("EVAL ••• cart:3 •••");
         assertThat(newest.text(Arguments.VALUES, keys)).contains("sha1hex", "1 cart:3 me@example.org");
-        assertThat(log.culprit()).get().satisfies(culprit -> {
-            assertThat(culprit.node()).contains(NODE);
+        assertThat(log.culprit(KeyPlaces.NONE)).get().satisfies(culprit -> {
+            assertThat(culprit.worst().node()).isEqualTo(NODE);
             assertThat(culprit.percent()).isEqualTo(100);
-            assertThat(culprit.command()).isEqualTo("EVAL");
+            assertThat(culprit.worst().command()).isEqualTo("EVAL");
         });
+        assertThat(new SlowLog(List.of(newest)).culprit(keys).map(SlowLog.Culprit::name))
+                .contains("cart:3");
         assertThat(log.byCommand().rows())
                 .singleElement()
                 .satisfies(row ->

@@ -46,4 +46,18 @@ class TableTest {
                 .startsWith("name,micros,time\nb,5,1970-01-01T00:00:00Z\n")
                 .endsWith(",2026-12-22T11:13:42Z");
     }
+
+    @Test
+    void aRowIsFollowedWhenItsFiguresChangeButNotToAnotherNode() {
+        Table now = new Table(
+                List.of(
+                        new Table.Column("command", Table.Unit.TEXT),
+                        new Table.Column("node", Table.Unit.TEXT),
+                        new Table.Column("calls", Table.Unit.COUNT)),
+                List.of(List.of("get", "a:1", 7L), List.of("get", "b:1", 9L)));
+
+        assertThat(now.successorOf(List.of("get", "b:1", 7L))).contains(List.of("get", "b:1", 9L));
+        assertThat(now.successorOf(List.of("get", "c:1", 7L))).isEmpty();
+        assertThat(now.successorOf(List.of("set", "a:1", 7L))).isEmpty();
+    }
 }

@@ -75,7 +75,7 @@ public final class HistoryScene implements Scene {
     public void act(WindowView view, Deployment shown) {
         new Hands(view)
                 .run("show.history")
-                .press("#history-hour-span")
+                .press("#history-span-HOUR")
                 .press("#history-closer")
                 .press("#history-closer");
     }

@@ -16,6 +16,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.TreeTableRow;
 import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -230,7 +231,7 @@ final class ConnectedWindow implements AutoCloseable {
     }
 
     private static void collect(Node node, StringBuilder text) {
-        if (node instanceof Labeled labeled) {
+        if (node instanceof Labeled labeled && !(node instanceof TreeTableRow)) {
             text.append(labeled.getText()).append('\n');
         } else if (node instanceof Parent parent) {
             parent.getChildrenUnmodifiable().stream().filter(Node::isVisible).forEach(child -> collect(child, text));

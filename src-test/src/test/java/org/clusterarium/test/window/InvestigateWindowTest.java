@@ -14,6 +14,7 @@ import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
 import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.page.ResultTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,9 +53,12 @@ class InvestigateWindowTest {
             window.operate(name, 3);
 
             window.press("show.slowlog");
-            window.awaitText("page-answer", name + " is the slowest node");
+            window.awaitText("page-answer", "Client 127.0.0.1 causes");
+            window.awaitText("page-detail", " on " + name);
             assertThat(rows(window, "EVAL •••")).isNotEmpty();
             assertThat(rows(window, "secret")).isEmpty();
+            window.node("result-dots");
+            window.node("page-column-close");
 
             window.press("show.configuration");
             window.awaitText("page-answer", "One option differs: hz is 25 on " + name);
@@ -65,6 +69,7 @@ class InvestigateWindowTest {
                     .isEqualTo("10");
             window.click("configuration-plan");
             window.awaitText("operation-strip", "hz");
+            detailsFollowTheTable(window, cluster);
 
             try (Socket guest = new Socket(InetAddress.getLoopbackAddress(), slow)) {
                 OutputStream commands = guest.getOutputStream();
@@ -79,5 +84,17 @@ class InvestigateWindowTest {
                         .isEqualTo(-1);
             }
         }
+    }
+
+    private static void detailsFollowTheTable(ConnectedWindow window, ServerCluster cluster) throws IOException {
+        window.press("show.configuration");
+        choose(window, "25");
+        cluster.node(1).ask("CONFIG", "SET", "hz", "26");
+        window.click("result-refresh");
+        Await.until(
+                "the details have the new value",
+                60,
+                () -> window.get(() -> window.find(".page-fields .copyable").stream()
+                        .anyMatch(field -> ((CopyableText) field).getText().equals("26"))));
     }
 }

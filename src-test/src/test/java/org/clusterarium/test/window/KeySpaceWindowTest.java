@@ -60,4 +60,43 @@ class KeySpaceWindowTest {
                     .hasSize(1);
         }
     }
+
+    @Test
+    void keysAreATreeWithTypeSizeAndExpiry() throws IOException {
+        Tools.need("redis-server");
+        Tools.need("redis-cli");
+        try (ServerCluster cluster = new ServerCluster(folder, "", "");
+                ConnectedWindow window = new ConnectedWindow(folder)) {
+            cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
+            cluster.create(0);
+            assertThat(cluster.node(0).cli("EVAL", FILL, "1", "{b}")).doesNotContain("ERR");
+            cluster.node(0).cli("EXPIRE", "{b}:hot", "36000");
+            String hotBytes = cluster.node(0).cli("MEMORY", "USAGE", "{b}:hot");
+            window.operate("127.0.0.1:" + cluster.node(0).port(), 3);
+
+            window.press("show.keysearch");
+            window.awaitText("page-answer", "501 keys match");
+            window.awaitText("key-tree", "{b}:log:*\n500 keys\n");
+            window.awaitText("key-tree", "{b}:hot\nhash\n" + hotBytes + " B\nin 10 h\n3,300\n");
+
+            window.onFx(window.node("key-tree")::requestFocus);
+            List.of(KeyCode.HOME, KeyCode.DOWN, KeyCode.RIGHT, KeyCode.DOWN).forEach(window::key);
+            window.node("key-details");
+            assertThat(window.<String>get(() -> window.window()
+                            .keys()
+                            .chosen()
+                            .shown()
+                            .get()
+                            .orElseThrow()
+                            .key()
+                            .name()))
+                    .startsWith("{b}:log:");
+
+            window.press("show.commands");
+            window.awaitText("log-list", "STRLEN");
+            assertThat(window.text("log-list"))
+                    .as("questions about each key count as polls")
+                    .doesNotContain("PTTL");
+        }
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.TreeTableView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
@@ -126,8 +127,9 @@ class ProductionWindowTest {
         assertThat(window.isShown("key-details")).isFalse();
 
         window.press("show.keysearch");
-        press("key-search");
-        choose("board");
+        TreeTableView<?> keys = (TreeTableView<?>) window.node("key-tree");
+        window.awaitText("key-tree", "board");
+        window.onFx(keys.getSelectionModel()::selectFirst);
         press("key-delete");
         window.awaitText("key-question", "Delete board on shop (PROD)?");
         window.picture("production-key-question");

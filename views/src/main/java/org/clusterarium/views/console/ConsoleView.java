@@ -12,8 +12,6 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -30,6 +28,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
+import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.words.Messages;
 
 /** The page on which a person types commands for one node or all. The column at the right describes the command that is being typed. */
@@ -46,13 +45,13 @@ public final class ConsoleView extends StackPane {
     private final TextField line = new TextField();
     private final CompletionPopup completions;
     private final ComboBox<Optional<NodeAddress>> nodes = new ComboBox<>();
-    private final ToggleButton json;
     private final Label question = Parts.paragraph("");
     private final Button agree;
     private final HBox waiting;
     private final PageView page;
     private final ListChangeListener<Entry> writer = this::write;
     private final Subscription updates;
+    private boolean isJson;
     private String described = "?";
     private ConnectionMode mode = ConnectionMode.OBSERVE;
     private long runningMicros;
@@ -78,7 +77,6 @@ public final class ConsoleView extends StackPane {
         VBox body = Parts.column("console", output, waiting, line);
         VBox.setVgrow(output, Priority.ALWAYS);
         page = new PageView(body, language);
-        json = toggle("json");
         tools();
         getChildren().setAll(page);
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
@@ -103,13 +101,6 @@ public final class ConsoleView extends StackPane {
         });
     }
 
-    private ToggleButton toggle(String id) {
-        ToggleButton button = new ToggleButton(texts.get(id));
-        button.setId("console-" + id);
-        button.setMinWidth(USE_PREF_SIZE);
-        return button;
-    }
-
     private void tools() {
         nodes.setId("console-node");
         Spoken.name(nodes, texts.get("node"));
@@ -117,17 +108,11 @@ public final class ConsoleView extends StackPane {
                 Parts.names(node -> node.map(NodeAddress::hostAndPort).orElse(texts.get("all"))));
         nodes.setOnShowing(event -> offerNodes());
         nodes.valueProperty().bindBidirectional(viewModel.target());
-        ToggleButton text = toggle("text");
-        ToggleGroup group = new ToggleGroup();
-        group.getToggles().setAll(text, json);
-        text.setSelected(true);
-        group.selectedToggleProperty().subscribe(chosen -> {
-            if (chosen == null) {
-                text.setSelected(true);
-            }
+        Segments<String> formats = new Segments<>("console-", texts::get, format -> {
+            isJson = format.equals("json");
             writeAll();
         });
-        HBox formats = Parts.row("arrangements", text, json);
+        formats.offer(List.of("text", "json"), "text");
         page.tools(nodes, formats, Parts.gap(), button("clear", viewModel::clear));
     }
 
@@ -293,7 +278,7 @@ public final class ConsoleView extends StackPane {
                     && !change.wasRemoved()
                     && change.getTo() == change.getList().size();
             if (isMore) {
-                change.getAddedSubList().forEach(entry -> output.appendText(words.text(entry, json.isSelected())));
+                change.getAddedSubList().forEach(entry -> output.appendText(words.text(entry, isJson)));
             }
         }
         if (!isMore) {
@@ -304,7 +289,7 @@ public final class ConsoleView extends StackPane {
 
     private void writeAll() {
         StringBuilder text = new StringBuilder();
-        viewModel.output().forEach(entry -> text.append(words.text(entry, json.isSelected())));
+        viewModel.output().forEach(entry -> text.append(words.text(entry, isJson)));
         output.setText(text.toString());
         output.end();
     }

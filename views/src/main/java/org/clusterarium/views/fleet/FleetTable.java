@@ -208,7 +208,8 @@ final class FleetTable extends TableView<FleetRow> {
         }
         double share = (double) figures.freeBytes().orElse(0)
                 / Math.max(1, figures.limitBytes().getAsLong());
-        ProgressBar bar = new ProgressBar(share);
+        // like a disk, the bar fills with what is used
+        ProgressBar bar = new ProgressBar(1 - share);
         bar.setAccessibleText(words.text("column.memory") + ": " + free.getText());
         bar.getStyleClass().add("fleet-bar");
         HBox line = new HBox(free, bar);

@@ -64,6 +64,7 @@ public final class HistoryViewModel {
     private final ObjectProperty<Optional<Long>> chosenIncident = new SimpleObjectProperty<>(Optional.empty());
     private Optional<Deployment> subject = Optional.empty();
     private Optional<Choice> asked = Optional.empty();
+    private boolean isSpanChosen;
     private boolean isReading;
     private boolean isAwaited;
     private long waitedMicros;
@@ -90,6 +91,10 @@ public final class HistoryViewModel {
         forecast.set(Optional.empty());
         problem.set(Optional.empty());
         chosenIncident.set(Optional.empty());
+        if (!isSpanChosen && choice.get().span().isPresent()) {
+            choice.set(new Choice(
+                    Optional.of(Span.DAY), choice.get().period(), choice.get().metric()));
+        }
         if (choice.get().metric().isEmpty() && !topology().has(Capability.SLOTS)) {
             choose(Optional.of(Metric.KEYS));
         }
@@ -151,6 +156,7 @@ public final class HistoryViewModel {
     }
 
     public void choose(Span span) {
+        isSpanChosen = true;
         live.set(false);
         choice.set(new Choice(
                 Optional.of(span), choice.get().period(), choice.get().metric()));
@@ -274,6 +280,7 @@ public final class HistoryViewModel {
                     isAwaited = false;
                     problem.set(Optional.empty());
                     review.set(Optional.of(read));
+                    narrow(read);
                 });
                 if (isForecastDue) {
                     MemoryForecast made = MemoryForecast.read(history, name, topology, now);
@@ -290,6 +297,16 @@ public final class HistoryViewModel {
                 slow.set(false);
             });
         });
+    }
+
+    /** The page opens on a day. If only the last hour has anything, that would be one thin spike. */
+    private void narrow(Review read) {
+        if (!isSpanChosen
+                && choice.get().span().equals(Optional.of(Span.DAY))
+                && read.isAllAfter(read.nowMicros() - Period.HOUR)) {
+            choice.set(new Choice(
+                    Optional.of(Span.HOUR), choice.get().period(), choice.get().metric()));
+        }
     }
 
     private void tell(int asker, Runnable news) {

@@ -1,30 +1,27 @@
 package org.clusterarium.views.history;
 
 import java.time.LocalDate;
-import java.util.EnumMap;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.DateCell;
 import javafx.scene.control.DatePicker;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.util.StringConverter;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Spoken;
-import org.clusterarium.views.control.TabStops;
+import org.clusterarium.views.page.Segments;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** Chooses the period: the last minute, a span that ends now, or any day; earlier, later, closer and wider. */
 final class PeriodBar extends FlowPane {
+    private static final String LIVE = "LIVE";
+
     private final HistoryViewModel viewModel;
     private final HistoryWords words;
-    private final ToggleButton live;
-    private final Map<Span, ToggleButton> spans = new EnumMap<>(Span.class);
+    private final Segments<String> presets;
     private final DatePicker day = new DatePicker();
     private boolean isShowing;
 
@@ -32,14 +29,11 @@ final class PeriodBar extends FlowPane {
         this.viewModel = viewModel;
         this.words = words;
         getStyleClass().add("history-periods");
-        live = toggle("LIVE", () -> viewModel.live().set(true));
-        HBox presets = new HBox(live);
-        presets.getStyleClass().add("arrangements");
-        TabStops.join(presets);
-        for (Span span : Span.values()) {
-            spans.put(span, toggle(span.name(), () -> viewModel.choose(span)));
-        }
-        presets.getChildren().addAll(spans.values());
+        presets = new Segments<>("history-span-", name -> words.text("span." + name), this::choose);
+        presets.offer(
+                Stream.concat(Stream.of(LIVE), Stream.of(Span.values()).map(Span::name))
+                        .toList(),
+                "");
         day.setId("history-day");
         day.setPromptText(words.text("day"));
         Spoken.name(day, words.text("day"));
@@ -65,9 +59,8 @@ final class PeriodBar extends FlowPane {
     /** Marks what is chosen. */
     void show() {
         boolean isLive = viewModel.live().get();
-        live.setSelected(isLive);
-        spans.forEach((span, button) ->
-                button.setSelected(!isLive && viewModel.choice().get().span().equals(Optional.of(span))));
+        presets.select(
+                isLive ? LIVE : viewModel.choice().get().span().map(Span::name).orElse(""));
         isShowing = true;
         day.setValue(Times.wholeDay(viewModel.period(), words.zone())
                 .filter(any -> !isLive)
@@ -87,15 +80,12 @@ final class PeriodBar extends FlowPane {
                         .orElse(period.at(period.toMicros() + Period.MINUTE > viewModel.nowMicros() ? 1 : 0.5)));
     }
 
-    private ToggleButton toggle(String key, Runnable action) {
-        ToggleButton button = new ToggleButton(words.text("span." + key));
-        button.setId("history-" + key.toLowerCase(Locale.ROOT) + "-span");
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setOnAction(event -> {
-            action.run();
-            show();
-        });
-        return button;
+    private void choose(String preset) {
+        if (preset.equals(LIVE)) {
+            viewModel.live().set(true);
+        } else {
+            viewModel.choose(Span.valueOf(preset));
+        }
     }
 
     private Button button(String key, String icon, Runnable action) {

@@ -30,6 +30,15 @@ public record Review(
         return chart.period();
     }
 
+    /** Whether there are figures, and neither they nor an incident begin before this moment. */
+    boolean isAllAfter(long micros) {
+        return chart.recordedMicros() > 0
+                && incidents.stream().allMatch(incident -> incident.startMicros() >= micros)
+                && chart.lines().stream()
+                        .flatMap(line -> line.series().stretches().stream())
+                        .allMatch(stretch -> stretch.startMicros() >= micros);
+    }
+
     /** The incident with the worst state; among equals, the one that refused writes longest, then the newest. */
     public Optional<Incident> worst() {
         return incidents.stream().min(WORST_FIRST);

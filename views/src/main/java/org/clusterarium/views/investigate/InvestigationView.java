@@ -7,23 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.investigate.Report.Arrangement;
+import org.clusterarium.views.metrics.DotChart;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
@@ -44,11 +48,16 @@ public final class InvestigationView extends StackPane {
     private final Messages texts;
     private final DateTimeFormatter clock;
     private final ResultTable table;
+    private final DotChart dots;
     private final PageView page;
     private final Segments<Arrangement> arrangements;
     private final TextField filter = new TextField();
     private final Subscription updates;
     private Optional<Arrangement> chosen = Optional.empty();
+    private final VBox facts = new VBox();
+    private List<List<Object>> plotted = List.of();
+    private Set<List<Object>> marked = Set.of();
+    private boolean isFirstResult = true;
     private long askingMicros;
 
     /** Saves a table as CSV under a suggested name. */
@@ -74,15 +83,19 @@ public final class InvestigationView extends StackPane {
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(ZoneId.systemDefault());
         table = new ResultTable(words);
-        page = new PageView(table, language);
+        dots = new DotChart(language, this::reveal);
+        dots.setId("result-dots");
+        Spoken.name(dots, texts.get("dots"));
+        table.setPrefHeight(0);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        page = new PageView(Parts.column("result-body", dots, table), language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
         arrangements = new Segments<>("result-", one -> texts.get("arrangement." + one), one -> {
             chosen = Optional.of(one);
             arrange(true);
         });
         filter.setId("result-filter");
-        filter.setMinWidth(USE_PREF_SIZE);
-        filter.setPrefColumnCount(7);
+        filter.setPrefColumnCount(6);
         filter.setPromptText(texts.get("filter"));
         Spoken.name(filter, texts.get("filter"));
         filter.textProperty().subscribe(text -> arrange(true));
@@ -92,11 +105,11 @@ public final class InvestigationView extends StackPane {
                 "mdi2d-download-outline",
                 () -> saver.get().ifPresent(way -> way.save(name, table.shown().csv())));
         save.setText(texts.get("save"));
-        List<Node> tools = new ArrayList<>(List.of(arrangements));
-        tools.addAll(subject.tools(viewModel::ask));
-        tools.addAll(List.of(filter, Parts.gap(), refresh, save));
-        tools.stream().map(Region.class::cast).forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
-        page.tools(tools.toArray(Node[]::new));
+        FlowPane choices = Parts.flow(arrangements);
+        choices.getChildren().addAll(subject.tools(viewModel::ask));
+        choices.getChildren().add(filter);
+        HBox.setHgrow(choices, Priority.ALWAYS);
+        page.tools(choices, refresh, save);
         getChildren().setAll(page);
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (FILTER.match(event)) {
@@ -105,6 +118,10 @@ public final class InvestigationView extends StackPane {
             }
         });
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
+        table.setOnPut(this::follow);
+        table.getSelectionModel()
+                .selectedItemProperty()
+                .subscribe(row -> dots.select(row == null ? -1 : plotted.indexOf(row)));
         updates = viewModel.state().subscribe(this::showState);
     }
 
@@ -137,6 +154,7 @@ public final class InvestigationView extends StackPane {
             page.say(state.failure().isPresent() ? texts.get("nothing") : "", "");
             table.put(new Table(List.of(), List.of()));
             page.closeDetails();
+            isFirstResult = true;
         } else if (!state.isAsking() && state.failure().isEmpty()) {
             show(state.report().get(), state);
         }
@@ -172,6 +190,8 @@ public final class InvestigationView extends StackPane {
                     ? whole
                     : whole.matching(filter.getText().strip());
             table.setPlaceholder(new Label(texts.get(whole.rows().isEmpty() ? "empty" : "empty.filter")));
+            marked = whole.equals(report.tables().firstEntry().getValue()) ? report.marked() : Set.of();
+            table.mark(marked);
             if (isWanted) {
                 table.put(matching);
             } else {
@@ -180,10 +200,41 @@ public final class InvestigationView extends StackPane {
         });
     }
 
+    /** Chart and details follow the table, which waits while the pointer is over it. */
+    private void follow() {
+        Table shown = table.shown();
+        plotted = shown.columns().equals(SlowLog.BY_TIME) ? shown.rows() : List.of();
+        Parts.show(dots, !plotted.isEmpty());
+        dots.show(plotted.stream()
+                .map(row -> new DotChart.Dot((Long) row.get(0), (Long) row.get(1), marked.contains(row)))
+                .toList());
+        if (isFirstResult && !plotted.isEmpty()) {
+            // the page opens with the newest command of the culprit, and with the advice for it
+            isFirstResult = false;
+            plotted.stream().filter(marked::contains).findFirst().ifPresent(table.getSelectionModel()::select);
+        }
+        dots.select(table.chosen().map(plotted::indexOf).orElse(-1));
+        table.chosen().ifPresent(row -> describe(new Row(shown, row)));
+    }
+
+    private void reveal(int dot) {
+        table.getSelectionModel().select(plotted.get(dot));
+        table.scrollTo(plotted.get(dot));
+    }
+
+    /** Keeps the fields while they are true: the user may be copying one. */
+    private void describe(Row row) {
+        if (!row.cells().equals(facts.getUserData())) {
+            Fields fields = new Fields();
+            row.describe(words, 0, fields::add);
+            facts.getChildren().setAll(fields);
+            facts.setUserData(row.cells());
+        }
+    }
+
     private void showDetails(Row row) {
-        Fields fields = new Fields();
-        row.describe(words, 0, fields::add);
-        VBox content = Parts.column("page-column-content", fields);
+        describe(row);
+        VBox content = Parts.column("page-column-content", facts);
         content.getChildren().addAll(subject.about(row));
         page.showDetails(texts.get("details"), content);
     }

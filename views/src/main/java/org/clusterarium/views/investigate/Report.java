@@ -2,6 +2,7 @@ package org.clusterarium.views.investigate;
 
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.words.InvestigationWords.Summary;
@@ -11,9 +12,14 @@ import org.clusterarium.views.words.InvestigationWords.Summary;
  *
  * @param tables the same by different arrangements; the first is the usual one
  * @param notes worth knowing besides
+ * @param marked the rows of the first table that the answer is about
  */
 public record Report(
-        Summary summary, SequencedMap<Arrangement, Table> tables, List<String> notes, Participation participation) {
+        Summary summary,
+        SequencedMap<Arrangement, Table> tables,
+        List<String> notes,
+        Participation participation,
+        Set<List<Object>> marked) {
     /** What the rows of a table are. */
     public enum Arrangement {
         BY_TIME,

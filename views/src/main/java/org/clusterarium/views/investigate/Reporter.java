@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.HotKeySearch;
@@ -46,7 +47,10 @@ public final class Reporter {
             tables.put(Arrangement.BY_KEY, log.byKey(keys));
         }
         Summary summary = words.slowLog(log, keys, log.entries().isEmpty() ? nodes.slowLogThresholds() : Map.of());
-        return report(nodes, summary, tables, List.of());
+        List<List<Object>> blamed = log.culprit(keys)
+                .map(culprit -> culprit.log().byTime(shown, keys).rows())
+                .orElse(List.of());
+        return new Report(summary, tables, List.of(), nodes.participation(), Set.copyOf(blamed));
     }
 
     /** @param all whether nodes with very many clients are asked too, which holds them up */
@@ -60,11 +64,13 @@ public final class Reporter {
 
     public Report configuration(Investigator nodes) {
         ConfigurationComparison comparison = nodes.configuration();
-        return report(
-                nodes,
+        Table differing = new ConfigurationComparison(comparison.differences()).table(words::meaning);
+        return new Report(
                 words.configuration(comparison),
                 only(Arrangement.BY_OPTION, comparison.table(words::meaning)),
-                List.of());
+                List.of(),
+                nodes.participation(),
+                Set.copyOf(differing.rows()));
     }
 
     public Report latency(Investigator nodes) {
@@ -88,6 +94,6 @@ public final class Reporter {
 
     private static Report report(
             Investigator nodes, Summary summary, SequencedMap<Arrangement, Table> tables, List<String> notes) {
-        return new Report(summary, tables, notes, nodes.participation());
+        return new Report(summary, tables, notes, nodes.participation(), Set.of());
     }
 }

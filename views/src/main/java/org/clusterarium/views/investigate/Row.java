@@ -24,10 +24,9 @@ public record Row(Table table, List<Object> cells) {
      */
     public void describe(InvestigationWords words, int first, BiConsumer<String, String> fields) {
         for (int i = first; i < cells.size(); i++) {
-            Table.Column column = table.columns().get(i);
-            String value = words.cell(column, cells.get(i));
+            String value = words.cell(table, cells, i);
             if (!value.isEmpty()) {
-                fields.accept(words.heading(column), value);
+                fields.accept(words.heading(table.columns().get(i)), value);
             }
         }
     }

@@ -67,12 +67,19 @@ public final class KeySearchViewModel {
     /** Finds keys with such names, at a pace that clients do not notice. */
     public void find(String pattern) {
         search(new KeySearch(
-                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MOST, KeySearch.GENTLE));
+                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MOST, KeySearch.GENTLE, true));
+    }
+
+    /** Lists the first keys, unless this deployment was searched already. Called while the page is shown. */
+    void begin() {
+        if (current.isEmpty() && !moment.snapshot().get().topology().masters().isEmpty()) {
+            find("");
+        }
     }
 
     /** Shows the keys of a slot, the largest first. */
     public void showSlot(int slot) {
-        search(new KeySearch("*", OptionalInt.of(slot), 0, MOST, KeySearch.GENTLE));
+        search(new KeySearch("*", OptionalInt.of(slot), 0, MOST, KeySearch.GENTLE, true));
     }
 
     /** Ends the search before this one. */

@@ -13,31 +13,28 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
-import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.PageView;
-import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeyWords;
 import org.clusterarium.views.words.Messages;
 
-/** The page on which users find keys by name; the chosen key is described at the right. */
+/** The page on which users find keys by name, and browse them by prefix; the chosen key is described at the right. */
 public final class KeysView extends StackPane {
-    private static final Table NOTHING = new Table(List.of(), List.of());
-
     private final KeySearchViewModel search;
     private final KeyDetailsViewModel key;
     private final Messages texts;
     private final KeyWords words;
-    private final ResultTable table;
+    private final KeyTree tree;
     private final PageView page;
     private final KeyDetailsView details;
     private final TextField pattern = new TextField();
     private final Button start = Parts.button("key-search", "", this::startOrStop);
     private final Subscription updates;
+    private List<KeySearch.Found> listed = List.of();
 
     /** @param saver saves a table under a name; empty while files cannot be saved */
     public KeysView(KeySearchViewModel search, Locale language, Supplier<Optional<BiConsumer<String, String>>> saver) {
@@ -45,30 +42,33 @@ public final class KeysView extends StackPane {
         this.key = search.chosen();
         texts = Messages.of(KeyDetailsView.class, "Key", language);
         words = new KeyWords(language);
-        table = new ResultTable(new InvestigationWords(language));
-        page = new PageView(table, language);
+        tree = new KeyTree(language, chosen -> key.open(chosen.name(), chosen.database()));
+        page = new PageView(tree, language);
         details = new KeyDetailsView(key, language);
         pattern.setId("key-pattern");
         pattern.setPromptText(texts.get("pattern"));
         Spoken.name(pattern, texts.get("pattern"));
         pattern.setOnAction(event -> look());
         HBox.setHgrow(pattern, Priority.ALWAYS);
-        Button save = Parts.button(
-                texts.get("save.table"),
-                () -> saver.get()
-                        .ifPresent(way -> way.accept("keys", table.shown().csv())));
+        Button save =
+                Parts.button(texts.get("save.table"), () -> saver.get().ifPresent(way -> way.accept("keys", csv())));
         save.disableProperty()
                 .bind(search.state()
                         .map(now -> now.isEmpty() || now.get().found().isEmpty()));
         page.tools(pattern, start, edits(), save);
         getChildren().setAll(page);
-        table.setOnChoose(row -> key.open(row.getFirst().toString(), database()));
+        Parts.style(this, KeysView.class, "Key.css");
         updates = Subscription.combine(
                 search.state().subscribe(this::show), key.shown().subscribe(this::showKey));
         page.setOnClose(() -> {
-            table.getSelectionModel().clearSelection();
+            tree.getSelectionModel().clearSelection();
             key.close();
         });
+    }
+
+    /** Called once per frame while the page is shown. */
+    public void pulse() {
+        search.begin();
     }
 
     public void dispose() {
@@ -95,14 +95,18 @@ public final class KeysView extends StackPane {
         MenuItem item = new MenuItem(words.action(made.key(), made.change()));
         item.setMnemonicParsing(false);
         item.setOnAction(event -> {
-            table.getSelectionModel().clearSelection();
+            tree.getSelectionModel().clearSelection();
             key.open(made);
         });
         return item;
     }
 
-    private int database() {
-        return search.state().get().map(now -> now.search().database()).orElse(0);
+    private String csv() {
+        return KeySearch.table(search.state()
+                        .get()
+                        .map(KeySearchViewModel.State::found)
+                        .orElse(List.of()))
+                .csv();
     }
 
     private boolean isRunning() {
@@ -125,7 +129,8 @@ public final class KeysView extends StackPane {
         start.setText(texts.get(isRunning() ? "stop" : "search"));
         if (state.isEmpty()) {
             page.say(texts.get("answer"), texts.get("detail", KeySearchViewModel.MOST));
-            table.put(NOTHING);
+            listed = List.of();
+            tree.show(listed);
             page.note(List.of());
             return;
         }
@@ -134,12 +139,16 @@ public final class KeysView extends StackPane {
                 words.found(now.search(), now.found().size(), now.seen(), now.all(), !now.isStopped());
         page.say(summary.answer(), now.isRunning() ? texts.get("searching", summary.detail()) : summary.detail());
         page.note(now.failure().map(words::problem).stream().toList());
-        // columns are as wide as the first rows need
-        table.renew(now.found().isEmpty() ? NOTHING : KeySearch.table(now.found()));
+        // a long search tells its progress many times a second, and finds nothing new
+        if (!now.found().equals(listed)) {
+            listed = now.found();
+            tree.show(listed);
+        }
     }
 
     private void showKey(Optional<KeyDetailsViewModel.Shown> shown) {
         if (shown.isPresent()) {
+            shown.get().details().ifPresent(tree::update);
             page.showDetails(shown.get().key().name(), details);
         } else {
             page.closeDetails();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -84,7 +85,6 @@ public final class KeySpaceView extends StackPane {
         cancel = button("cancel", viewModel::cancel);
         reading = Parts.row("page-tools-group", masters, files, read);
         parts = new Segments<>("keys-", part -> texts.get("part." + part), this::choose);
-        parts.offer(List.of(Part.values()), shown);
         page.tools(parts, Parts.gap(), reading, cancel);
         getChildren().setAll(page);
         Parts.style(this, KeySpaceView.class, "Keyspace.css");
@@ -130,9 +130,11 @@ public final class KeySpaceView extends StackPane {
         Parts.show(reading, !state.isReading());
         Parts.show(masters, state.failure().isPresent() || masters.isSelected());
         Parts.show(cancel, state.isReading());
-        parts.getChildren().stream()
-                .filter(button -> button.getUserData() == Part.GROWTH)
-                .forEach(button -> Parts.show(button, state.before().isPresent()));
+        parts.offer(
+                Stream.of(Part.values())
+                        .filter(part -> part != Part.GROWTH || state.before().isPresent())
+                        .toList(),
+                shown);
 
         state.keys().ifPresentOrElse(keys -> show(keys, state), () -> {
             page.say(
@@ -174,7 +176,7 @@ public final class KeySpaceView extends StackPane {
                 yield words.largestPrefix(report);
             }
         };
-        page.say(answer, words.detail(keys));
+        page.say(answer, shown == Part.KEYS ? texts.get("largest.detail", words.detail(keys)) : words.detail(keys));
         page.note(words.gaps(keys));
     }
 

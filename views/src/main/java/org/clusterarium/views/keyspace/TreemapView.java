@@ -22,10 +22,8 @@ import org.clusterarium.views.words.KeySpaceWords;
 
 /** Prefixes as rectangles, each as large as the memory of its keys. A click or Enter goes into one, Backspace goes back, arrow keys choose. */
 final class TreemapView extends StackPane {
-    /** Of the accent that tells the largest from the smallest. */
-    private static final double STRONGEST = 0.34;
-
-    private static final double WEAKEST = 0.14;
+    /** Of the colour that tells a prefix from its neighbours; text stays readable on it. */
+    private static final double TINT = 0.26;
     /** What is inside a rectangle is only drawn if it is larger, in pixels at 100 % zoom. */
     private static final double ROOM_FOR_INNER = 70;
 
@@ -131,7 +129,7 @@ final class TreemapView extends StackPane {
         places = Squares.of(shown.children().stream().map(PrefixNode::bytes).toList(), room);
         GraphicsContext graphics = canvas.wiped(0);
         for (int i = 0; i < places.size(); i++) {
-            draw(graphics, shown.children().get(i), places.get(i));
+            draw(graphics, shown.children().get(i), places.get(i), Token.shard(i));
         }
         if (!places.isEmpty()) {
             frame(graphics, places.get(chosen));
@@ -149,11 +147,9 @@ final class TreemapView extends StackPane {
                 Math.max(0, place.getHeight() - 4));
     }
 
-    private void draw(GraphicsContext graphics, PrefixNode node, Rectangle2D place) {
+    private void draw(GraphicsContext graphics, PrefixNode node, Rectangle2D place, Token tint) {
         Palette palette = canvas.palette();
-        double share =
-                (double) node.bytes() / Math.max(1, shown.children().getFirst().bytes());
-        graphics.setFill(palette.mix(Token.SURFACE, Token.SHARD_1, WEAKEST + (STRONGEST - WEAKEST) * share));
+        graphics.setFill(palette.mix(Token.SURFACE, tint, TINT));
         graphics.fillRect(
                 place.getMinX() + 1,
                 place.getMinY() + 1,
@@ -172,18 +168,22 @@ final class TreemapView extends StackPane {
             List<Rectangle2D> inner =
                     Squares.of(parts.stream().map(PrefixNode::bytes).toList(), inside);
             for (int i = 0; i < inner.size(); i++) {
-                drawInner(graphics, words.name(parts.get(i), node), inner.get(i));
+                drawInner(
+                        graphics,
+                        words.name(parts.get(i), node) + "   " + words.amount(parts.get(i)),
+                        inner.get(i),
+                        tint);
             }
         }
-        label(graphics, words.name(node, shown), words.size(node.bytes()), place);
+        label(graphics, words.name(node, shown), words.amount(node), place);
     }
 
-    private void drawInner(GraphicsContext graphics, String name, Rectangle2D place) {
+    private void drawInner(GraphicsContext graphics, String name, Rectangle2D place, Token tint) {
         Palette palette = canvas.palette();
-        graphics.setStroke(palette.color(Token.SHARD_1, STRONGEST));
+        graphics.setStroke(palette.color(tint, 2 * TINT));
         graphics.setLineWidth(1);
         graphics.strokeRect(place.getMinX() + 0.5, place.getMinY() + 0.5, place.getWidth(), place.getHeight());
-        write(graphics, name, place, 12, Lettering.SMALL, Token.MUTED);
+        write(graphics, name, place, 12, Lettering.SMALL, Token.TEXT);
     }
 
     private void label(GraphicsContext graphics, String name, String size, Rectangle2D place) {

@@ -4,21 +4,17 @@ import java.awt.geom.Rectangle2D;
 import java.text.NumberFormat;
 import java.util.function.IntConsumer;
 import javafx.scene.Cursor;
-import javafx.scene.layout.Region;
 import org.clusterarium.model.forecast.Histogram;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.fx.ChartCanvas;
-import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.StandardXYBarPainter;
 import org.jfree.chart.renderer.xy.XYBarRenderer;
 import org.jfree.data.xy.DefaultXYDataset;
 import org.jfree.data.xy.XYBarDataset;
 
 /** How many runs took how long: a bar for each stretch of seconds, which can be clicked. */
-public final class BarsChart extends Region {
+public final class BarsChart extends ChartPane {
     private static final double MICROS_PER_SECOND = 1e6;
     private static final double GAP = 0.12;
 
@@ -27,8 +23,6 @@ public final class BarsChart extends Region {
     private final DefaultXYDataset runs = new DefaultXYDataset();
     private final NumberAxis seconds = new NumberAxis();
     private final XYBarRenderer renderer = new XYBarRenderer(GAP);
-    private final JFreeChart chart;
-    private final ChartCanvas canvas;
     private IntConsumer onBar = bar -> {};
     private double stretchSeconds = 1;
     private int bars;
@@ -42,11 +36,8 @@ public final class BarsChart extends Region {
         values.setStandardTickUnits(NumberAxis.createIntegerTickUnits());
         renderer.setBarPainter(new StandardXYBarPainter());
         renderer.setShadowVisible(false);
-        chart = new JFreeChart(null, null, new XYPlot(new XYBarDataset(runs, 1), seconds, values, renderer), false);
-        canvas = new ChartCanvas(chart);
+        plot(new XYBarDataset(runs, 1), seconds, values, renderer);
         dress();
-        canvas.setMouseTransparent(true);
-        getChildren().setAll(canvas);
         setCursor(Cursor.HAND);
         setOnMouseClicked(event -> {
             int bar = barAt(event.getX());
@@ -63,12 +54,9 @@ public final class BarsChart extends Region {
     }
 
     private void dress() {
-        canvas.getGraphicsContext2D().setFont(theme.canvasFont());
-        chart.setNotify(false);
-        theme.dress(chart);
+        dress(theme);
         seconds.setAxisLineVisible(true);
         renderer.setSeriesPaint(0, theme.colour(Token.ACCENT));
-        chart.setNotify(true);
     }
 
     /** Shows other runs. */
@@ -93,19 +81,13 @@ public final class BarsChart extends Region {
     }
 
     private int barAt(double x) {
-        Rectangle2D area = canvas.getRenderingInfo().getPlotInfo().getDataArea();
+        Rectangle2D area = dataArea();
         if (area.getWidth() <= 0 || !area.contains(x, area.getCenterY())) {
             return -1;
         }
         double value = seconds.java2DToValue(x, area, chart.getXYPlot().getDomainAxisEdge());
         int bar = (int) (value / stretchSeconds);
         return bar < bars ? bar : -1;
-    }
-
-    @Override
-    protected void layoutChildren() {
-        canvas.setWidth(Math.max(1, getWidth()));
-        canvas.setHeight(Math.max(1, getHeight()));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.clusterarium.model.topology.BusMessageType;
 
 /**
- * What the charts show: one window of time of three figures.
+ * What the charts show: one window of time of four figures.
  *
  * @param fromMicros left end
  * @param toMicros right end
@@ -16,6 +16,7 @@ import org.clusterarium.model.topology.BusMessageType;
  * @param opsPerSecond commands per second, all nodes together
  * @param messagesPerSecond bus messages sent per second, by type
  * @param lagBytes the largest distance of a replica from its master
+ * @param memoryBytes used memory of the nodes that answer, together
  */
 public record ChartData(
         long fromMicros,
@@ -24,8 +25,9 @@ public record ChartData(
         List<Long> faultMicros,
         List<Point> opsPerSecond,
         Map<BusMessageType, List<Point>> messagesPerSecond,
-        List<Point> lagBytes) {
-    public static final ChartData EMPTY = new ChartData(0, 1, 0, List.of(), List.of(), Map.of(), List.of());
+        List<Point> lagBytes,
+        List<Point> memoryBytes) {
+    public static final ChartData EMPTY = new ChartData(0, 1, 0, List.of(), List.of(), Map.of(), List.of(), List.of());
 
     public ChartData {
         faultMicros = List.copyOf(faultMicros);
@@ -34,6 +36,7 @@ public record ChartData(
         copy.putAll(messagesPerSecond);
         messagesPerSecond = Collections.unmodifiableMap(copy);
         lagBytes = List.copyOf(lagBytes);
+        memoryBytes = List.copyOf(memoryBytes);
     }
 
     /** A figure at a time of the deployment's clock. */

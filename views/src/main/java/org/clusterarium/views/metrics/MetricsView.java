@@ -1,12 +1,9 @@
 package org.clusterarium.views.metrics;
 
-import java.text.FieldPosition;
 import java.text.NumberFormat;
-import java.text.ParsePosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -25,11 +22,8 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.axis.NumberTickUnit;
-import org.jfree.chart.axis.TickUnitSource;
-import org.jfree.chart.axis.TickUnits;
 
-/** Three charts side by side: commands per second, bus messages per second by type, replication lag. */
+/** Four charts at once: commands per second, used memory, bus messages per second by type, replication lag. */
 public final class MetricsView extends StackPane {
     private final MetricsViewModel viewModel;
     private final Messages messages;
@@ -39,10 +33,12 @@ public final class MetricsView extends StackPane {
     private final TimeChart ops;
     private final TimeChart bus;
     private final TimeChart lag;
+    private final TimeChart memory;
     private final ChartLegend legend;
     private final Label opsNow = figure();
     private final Label busNow = figure();
     private final Label lagNow = figure();
+    private final Label memoryNow = figure();
     private final Subscription updates;
 
     public MetricsView(MetricsViewModel viewModel, Messages messages) {
@@ -52,14 +48,15 @@ public final class MetricsView extends StackPane {
         NumberFormat counts = NumberFormat.getIntegerInstance(messages.locale());
         ops = new TimeChart(theme, messages.locale(), counts, NumberAxis.createIntegerTickUnits());
         bus = new TimeChart(theme, messages.locale(), counts, NumberAxis.createIntegerTickUnits());
-        lag = new TimeChart(theme, messages.locale(), new ByteFormat(messages.locale()), ByteFormat.marks());
+        lag = new TimeChart(theme, messages.locale(), new AxisFormat(quantities::bytes), AxisFormat.byteMarks());
+        memory = new TimeChart(theme, messages.locale(), new AxisFormat(quantities::bytes), AxisFormat.byteMarks());
         legend = new ChartLegend(palette);
         getStyleClass().add("metrics");
         Parts.style(this, MetricsView.class, "Metrics.css");
         VBox busColumn = column("bus", busNow, bus);
         busColumn.getChildren().add(legend);
-        HBox row = Parts.row("metrics-row", column("ops", opsNow, ops), busColumn, column("lag", lagNow, lag));
-        getChildren().setAll(palette, row);
+        HBox upper = row(column("ops", opsNow, ops), column("memory", memoryNow, memory));
+        getChildren().setAll(palette, Parts.column("metrics-row", upper, row(busColumn, column("lag", lagNow, lag))));
         updates = Subscription.combine(
                 viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> dress()));
     }
@@ -79,11 +76,19 @@ public final class MetricsView extends StackPane {
         return Parts.paragraph("", "chart-figure");
     }
 
+    private static HBox row(VBox left, VBox right) {
+        HBox row = Parts.row("metrics-row", left, right);
+        row.setPrefHeight(0);
+        VBox.setVgrow(row, Priority.ALWAYS);
+        return row;
+    }
+
     private VBox column(String key, Label figure, TimeChart chart) {
         Label title = Parts.paragraph(messages.get("chart." + key), "chart-title");
         HBox head = Parts.row("chart-head", title, Parts.gap(), figure);
         VBox.setVgrow(chart, Priority.ALWAYS);
         VBox column = Parts.column("chart-column", head, chart);
+        column.getStyleClass().add("panel");
         column.setMinWidth(0);
         column.setPrefWidth(320);
         HBox.setHgrow(column, Priority.ALWAYS);
@@ -92,16 +97,16 @@ public final class MetricsView extends StackPane {
     }
 
     private void dress() {
-        ops.dress();
-        bus.dress();
-        lag.dress();
+        List.of(ops, memory, bus, lag).forEach(chart -> chart.dress(theme));
         legend.dress();
         show(viewModel.data().get());
     }
 
     private void show(ChartData data) {
-        ops.show(data, List.of(new Line(messages.get("chart.ops"), theme.colour(Token.OK), data.opsPerSecond())));
-        lag.show(data, List.of(new Line(messages.get("chart.lag"), theme.colour(Token.WARN), data.lagBytes())));
+        ops.show(data, List.of(new Line(messages.get("chart.ops"), theme.colour(Token.ACCENT), data.opsPerSecond())));
+        lag.show(data, List.of(new Line(messages.get("chart.lag"), theme.colour(Token.ACCENT), data.lagBytes())));
+        memory.show(
+                data, List.of(new Line(messages.get("chart.memory"), theme.colour(Token.ACCENT), data.memoryBytes())));
         List<Line> types = new ArrayList<>();
         data.messagesPerSecond()
                 .forEach((type, points) ->
@@ -110,12 +115,16 @@ public final class MetricsView extends StackPane {
         bus.show(data, types);
         OptionalDouble opsAt = at(data, data.opsPerSecond());
         opsNow.setText(opsAt.isPresent() ? messages.get("now.ops", rounded(opsAt.getAsDouble())) : "");
-        OptionalDouble lagAt = at(data, data.lagBytes());
-        lagNow.setText(lagAt.isPresent() ? quantities.bytes(Math.round(lagAt.getAsDouble())) : "");
+        lagNow.setText(bytes(at(data, data.lagBytes())));
+        memoryNow.setText(bytes(at(data, data.memoryBytes())));
         double total = data.messagesPerSecond().values().stream()
                 .mapToDouble(points -> at(data, points).orElse(0))
                 .sum();
         busNow.setText(data.messagesPerSecond().isEmpty() ? "" : messages.get("now.bus", rounded(total)));
+    }
+
+    private String bytes(OptionalDouble value) {
+        return value.isPresent() ? quantities.bytes(Math.round(value.getAsDouble())) : Quantities.UNKNOWN;
     }
 
     private String rounded(double value) {
@@ -164,41 +173,6 @@ public final class MetricsView extends StackPane {
             Label label = new Label(type.name().replace("FAILOVER_", ""), mark);
             label.getStyleClass().add("chart-legend-entry");
             return label;
-        }
-    }
-
-    /** Writes numbers of bytes in the units that people read, for the axis of a chart. Only formats. */
-    static final class ByteFormat extends NumberFormat {
-        private static final long serialVersionUID = 1L;
-
-        private final transient Quantities quantities;
-
-        ByteFormat(Locale locale) {
-            quantities = new Quantities(locale);
-        }
-
-        /** For an axis whose marks are round in these units: KiB and MiB are no powers of ten. */
-        static TickUnitSource marks() {
-            TickUnits marks = new TickUnits();
-            for (int power = 0; power < Long.SIZE - 1; power++) {
-                marks.add(new NumberTickUnit(1L << power));
-            }
-            return marks;
-        }
-
-        @Override
-        public StringBuffer format(double number, StringBuffer target, FieldPosition position) {
-            return target.append(quantities.bytes(Math.round(number)));
-        }
-
-        @Override
-        public StringBuffer format(long number, StringBuffer target, FieldPosition position) {
-            return target.append(quantities.bytes(number));
-        }
-
-        @Override
-        public Number parse(String source, ParsePosition position) {
-            throw new UnsupportedOperationException("Only formats");
         }
     }
 }

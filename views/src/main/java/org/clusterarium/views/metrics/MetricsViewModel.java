@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -65,17 +66,19 @@ public final class MetricsViewModel {
         long from = Math.min(to - SHORTEST_MICROS, Math.max(to - SPAN_MICROS, timeline.startMicros()));
         List<Point> ops = new ArrayList<>();
         List<Point> lag = new ArrayList<>();
+        List<Point> memory = new ArrayList<>();
         for (DeploymentSnapshot snapshot : timeline.snapshots(from, to)) {
-            ops.add(new Point(snapshot.timeMicros(), opsPerSecond(snapshot)));
+            ops.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::opsPerSecond)));
+            memory.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::usedMemoryBytes)));
             largestLag(snapshot).ifPresent(bytes -> lag.add(new Point(snapshot.timeMicros(), bytes)));
         }
-        return new ChartData(from, to, now, faults(timeline, from, to), ops, messages(timeline, from, to), lag);
+        return new ChartData(from, to, now, faults(timeline, from, to), ops, messages(timeline, from, to), lag, memory);
     }
 
-    private static double opsPerSecond(DeploymentSnapshot snapshot) {
+    private static double sum(DeploymentSnapshot snapshot, ToDoubleFunction<NodeStatus> figure) {
         return snapshot.nodes().values().stream()
                 .filter(NodeStatus::reachable)
-                .mapToDouble(NodeStatus::opsPerSecond)
+                .mapToDouble(figure)
                 .sum();
     }
 

@@ -4,14 +4,11 @@ import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import javafx.scene.layout.Region;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.theme.Token;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.DateAxis;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.TickUnitSource;
-import org.jfree.chart.fx.ChartCanvas;
 import org.jfree.chart.plot.Marker;
 import org.jfree.chart.plot.ValueMarker;
 import org.jfree.chart.plot.XYPlot;
@@ -20,7 +17,7 @@ import org.jfree.data.RangeType;
 import org.jfree.data.xy.DefaultXYDataset;
 
 /** One chart over time: lines, the moment shown, and the faults. */
-final class TimeChart extends Region {
+final class TimeChart extends ChartPane {
     private static final long MICROS_PER_MILLI = 1_000;
 
     private final ChartTheme theme;
@@ -28,8 +25,6 @@ final class TimeChart extends Region {
     private final XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(true, false);
     private final DateAxis time = new DateAxis();
     private final NumberAxis values = new NumberAxis();
-    private final JFreeChart chart;
-    private final ChartCanvas canvas;
     private final List<String> names = new ArrayList<>();
 
     /** A line: its name in the legend, its colour and its points. */
@@ -45,22 +40,8 @@ final class TimeChart extends Region {
         values.setAutoRangeMinimumSize(4);
         values.setRangeType(RangeType.POSITIVE);
         renderer.setDrawSeriesLineAsPath(true);
-        chart = new JFreeChart(null, null, new XYPlot(lines, time, values, renderer), false);
-        canvas = new ChartCanvas(chart);
-        dress();
-        canvas.setMouseTransparent(true);
-        getChildren().setAll(canvas);
-    }
-
-    /** Takes the colours of the theme again. */
-    void dress() {
-        // FXGraphics2D forgets the font whenever it restores a clip and then believes that it is still set: make it the
-        // canvas's own
-        canvas.getGraphicsContext2D().setFont(theme.canvasFont());
-        // drawn once for all changes
-        chart.setNotify(false);
-        theme.dress(chart);
-        chart.setNotify(true);
+        plot(lines, time, values, renderer);
+        dress(theme);
     }
 
     void show(ChartData data, List<Line> wanted) {
@@ -105,12 +86,6 @@ final class TimeChart extends Region {
         marker.setPaint(theme.colour(colour));
         marker.setStroke(dashed ? theme.dashedMarker() : theme.marker());
         return marker;
-    }
-
-    @Override
-    protected void layoutChildren() {
-        canvas.setWidth(Math.max(1, getWidth()));
-        canvas.setHeight(Math.max(1, getHeight()));
     }
 
     @Override

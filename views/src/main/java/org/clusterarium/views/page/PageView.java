@@ -2,7 +2,6 @@ package org.clusterarium.views.page;
 
 import java.util.List;
 import java.util.Locale;
-import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -24,9 +23,9 @@ import org.kordamp.ikonli.javafx.FontIcon;
  * A page. It begins with its answer, in the largest letters. A line below says what it means. Then come tools, and the evidence, which takes the room that is
  * left. Details of what the user has chosen stand in a column at the right, which the cross or Esc closes.
  */
-public final class PageView extends HBox {
-    private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
-    private static final double NARROW_BELOW_EM = 54;
+public final class PageView extends VBox {
+    /** Of the width of the page, within the limits of Page.css. */
+    private static final double COLUMN_SHARE = 0.3;
 
     private final Messages texts;
     private final Label answer = Parts.paragraph("", "page-answer");
@@ -35,6 +34,7 @@ public final class PageView extends HBox {
     private final HBox tools = Parts.row("page-tools");
     private final VBox main = Parts.column("page-main");
     private final VBox column = new VBox();
+    private final HBox below = Parts.row("page-below", main);
     private Runnable onClose = () -> {};
 
     /** @param body the evidence */
@@ -43,21 +43,21 @@ public final class PageView extends HBox {
         getStyleClass().add("page");
         Parts.style(this, PageView.class, "Page.css");
         answer.setId("page-answer");
-        main.getChildren().setAll(answer, detail, notes, tools, body);
+        detail.setId("page-detail");
+        main.getChildren().setAll(tools, body);
+        VBox.setVgrow(below, Priority.ALWAYS);
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox.setHgrow(main, Priority.ALWAYS);
         main.setMinWidth(0);
         column.getStyleClass().addAll("panel", "page-column");
-        // with large text, the column leaves the greater part to the page
-        Runnable fit = () -> column.pseudoClassStateChanged(
-                NARROW, getWidth() < NARROW_BELOW_EM * detail.getFont().getSize());
-        widthProperty().subscribe(fit);
-        detail.fontProperty().subscribe(fit);
-        getChildren().setAll(main);
+        main.setPrefWidth(0);
+        column.prefWidthProperty().bind(widthProperty().multiply(COLUMN_SHARE));
+        // the answer stands above the column too, so that it keeps its lines when the column opens
+        getChildren().setAll(answer, detail, notes, below);
         Parts.show(notes, false);
         Parts.show(tools, false);
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (event.getCode() == KeyCode.ESCAPE && getChildren().contains(column)) {
+            if (event.getCode() == KeyCode.ESCAPE && below.getChildren().contains(column)) {
                 closeDetails();
                 event.consume();
             }
@@ -104,13 +104,13 @@ public final class PageView extends HBox {
                 : content;
         VBox.setVgrow(whole, Priority.ALWAYS);
         column.getChildren().setAll(head, whole);
-        if (!getChildren().contains(column)) {
-            getChildren().add(column);
+        if (!below.getChildren().contains(column)) {
+            below.getChildren().add(column);
         }
     }
 
     public void closeDetails() {
-        getChildren().remove(column);
+        below.getChildren().remove(column);
         onClose.run();
     }
 

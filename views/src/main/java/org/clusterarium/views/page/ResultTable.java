@@ -1,14 +1,22 @@
 package org.clusterarium.views.page;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.collections.transformation.SortedList;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
@@ -16,6 +24,9 @@ import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.text.Font;
+import javafx.scene.text.FontWeight;
+import javafx.scene.text.Text;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.investigate.Table.Column;
 import org.clusterarium.model.investigate.Table.Unit;
@@ -28,17 +39,35 @@ import org.jspecify.annotations.Nullable;
 /** Results that the user can sort by every column. Rows keep their place while the pointer is over them. Ctrl+C copies the chosen one. */
 public final class ResultTable extends TableView<List<Object>> {
     private static final KeyCombination COPY = KeyCombination.valueOf("Shortcut+C");
-    /** Of letters beside figures, which are all as wide as half the font is high. */
-    private static final double EM_PER_LETTER = 0.62;
+    private static final PseudoClass MARKED = PseudoClass.getPseudoClass("marked");
+    private static final PseudoClass UNMARKED = PseudoClass.getPseudoClass("unmarked");
+    /** The first of these columns that a table has gets bars: its pages are about that figure. */
+    private static final List<String> WITH_BARS =
+            List.of("p99", "totalMicros", "micros", "rate", "frequency", "memoryBytes");
 
-    private static final double SHORTEST_EM = 5;
+    private static final DateTimeFormatter TIME_OF_DAY =
+            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final long DAY_SECONDS = 86_400;
+    private static final double PADDING_EM = 1.8;
+    /** As Page.css has it, with its gap. */
+    private static final double BAR_EM = 5.2;
+
+    private static final double SHORTEST_EM = 3;
     private static final double LONGEST_EM = 24;
+    private static final double SHORTENED_EM = 14;
     private static final int MEASURED_ROWS = 200;
+    private static final int MEASURED_TEXTS = 5;
 
     private final InvestigationWords words;
     private final ObservableList<List<Object>> rows = FXCollections.observableArrayList();
     private Table shown = new Table(List.of(), List.of());
     private Optional<Table> waiting = Optional.empty();
+    private Set<List<Object>> marked = Set.of();
+    private Runnable onPut = () -> {};
+    private int barColumn;
+    private double barMax;
+    private boolean isWithinDay;
+    private double[] neededEm = {};
     private boolean isRenewing;
     /** Has the font of the table, at every zoom. */
     private final Label ruler = new Label();
@@ -51,7 +80,8 @@ public final class ResultTable extends TableView<List<Object>> {
         setPlaceholder(new Label(""));
         Parts.show(ruler, false);
         skinProperty().subscribe((before, skin) -> getChildren().add(ruler));
-        ruler.fontProperty().subscribe(font -> grow(shown));
+        ruler.fontProperty().subscribe(this::fit);
+        widthProperty().subscribe(this::fit);
         SortedList<List<Object>> sorted = new SortedList<>(rows);
         sorted.comparatorProperty().bind(comparatorProperty());
         setItems(sorted);
@@ -74,18 +104,45 @@ public final class ResultTable extends TableView<List<Object>> {
     public void put(Table table) {
         waiting = Optional.empty();
         Optional<List<Object>> before = chosen();
+        measure(table);
         if (!table.columns().equals(shown.columns())) {
+            neededEm = new double[table.columns().size()];
             getSortOrder().clear();
             getColumns().setAll(columns(table));
         }
         shown = table;
-        grow(table);
+        grow();
         // a header without columns looks like a mistake
         setVisible(!table.columns().isEmpty());
         isRenewing = true;
         rows.setAll(table.rows());
-        before.filter(table.rows()::contains).ifPresent(getSelectionModel()::select);
+        before.flatMap(table::successorOf).ifPresent(getSelectionModel()::select);
         isRenewing = false;
+        // cells whose value is the same may need another bar
+        refresh();
+        onPut.run();
+    }
+
+    private void measure(Table table) {
+        List<String> names = table.columns().stream().map(Column::name).toList();
+        barColumn = WITH_BARS.stream()
+                .filter(names::contains)
+                .mapToInt(names::indexOf)
+                .findFirst()
+                .orElse(-1);
+        barMax = table.numbers(barColumn).max().orElse(0);
+        DoubleSummaryStatistics times = table.numbers(names.indexOf("time")).summaryStatistics();
+        isWithinDay = times.getMin() > Instant.now().getEpochSecond() - DAY_SECONDS;
+    }
+
+    /** Lets these rows stand out from the next result on, because the answer of the page is about them. */
+    public void mark(Set<List<Object>> some) {
+        marked = some;
+    }
+
+    /** What happens when another result is shown. */
+    public void setOnPut(Runnable action) {
+        onPut = action;
     }
 
     /** Shows a newer result, which the user has not asked for, as soon as the pointer is elsewhere. */
@@ -143,7 +200,10 @@ public final class ResultTable extends TableView<List<Object>> {
         column.setCellValueFactory(
                 row -> new ReadOnlyObjectWrapper<>(row.getValue().get(at)));
         column.setComparator(ResultTable::compare);
-        column.setCellFactory(all -> new Cell(what));
+        column.setCellFactory(all -> new Cell(what, at));
+        if (at == barColumn) {
+            column.getStyleClass().add("with-bars");
+        }
         if (isNumber(what)) {
             column.getStyleClass().add("align-right");
             // who sorts by a figure wants the highest first
@@ -153,23 +213,53 @@ public final class ResultTable extends TableView<List<Object>> {
         return column;
     }
 
-    /** Makes room for longer texts, such as arguments that were hidden before. Columns never shrink by themselves: the user may have widened them. */
-    private void grow(Table table) {
+    /** Makes room for longer texts, such as arguments that were hidden before. */
+    private void grow() {
         for (TableColumn<List<Object>, ?> column : getColumns()) {
             int at = (int) column.getUserData();
-            int letters = table.rows().stream()
+            double widest = shown.rows().stream()
                     .limit(MEASURED_ROWS)
-                    .mapToInt(row ->
-                            words.cell(table.columns().get(at), row.get(at)).length())
+                    .map(row -> label(row, at))
+                    .sorted(Comparator.comparingInt(String::length).reversed())
+                    .distinct()
+                    .limit(MEASURED_TEXTS)
+                    .mapToDouble(this::em)
                     .max()
                     .orElse(0);
-            double em = Math.clamp(
-                    EM_PER_LETTER * Math.max(letters, column.getText().length() + 2) + 2, SHORTEST_EM, LONGEST_EM);
-            double width = em * ruler.getFont().getSize();
-            if (column.getPrefWidth() < width) {
-                column.setPrefWidth(width);
-            }
+            double em = Math.clamp(Math.max(widest, em(column.getText())) + PADDING_EM, SHORTEST_EM, LONGEST_EM);
+            neededEm[at] = Math.max(neededEm[at], em + (at == barColumn ? BAR_EM : 0));
         }
+        fit();
+    }
+
+    /** In bold letters, which are the wider ones. */
+    private double em(String text) {
+        Text measured = new Text(text);
+        measured.setFont(Font.font(
+                ruler.getFont().getFamily(), FontWeight.BOLD, ruler.getFont().getSize()));
+        return measured.getLayoutBounds().getWidth() / ruler.getFont().getSize();
+    }
+
+    /** Shares the spare width among the columns. Where width is missing, long texts give way first, and then the table scrolls. */
+    private void fit() {
+        double em = ruler.getFont().getSize();
+        double spare = getWidth() / em - 1 - DoubleStream.of(neededEm).sum();
+        double yielding = DoubleStream.of(neededEm).map(ResultTable::yielding).sum();
+        for (TableColumn<List<Object>, ?> column : getColumns()) {
+            double needed = neededEm[(int) column.getUserData()];
+            double more = spare >= 0 ? spare / getColumns().size() : -yielding(needed) * Math.min(1, -spare / yielding);
+            column.setPrefWidth(Math.floor(em * (needed + more)));
+        }
+    }
+
+    private static double yielding(double neededEm) {
+        return Math.max(0, neededEm - SHORTENED_EM);
+    }
+
+    private String label(List<Object> row, int at) {
+        return isWithinDay && shown.columns().get(at).unit() == Unit.TIME && row.get(at) instanceof Long seconds
+                ? TIME_OF_DAY.format(Instant.ofEpochSecond(seconds))
+                : words.cell(shown, row, at);
     }
 
     private static boolean isNumber(Column column) {
@@ -184,18 +274,33 @@ public final class ResultTable extends TableView<List<Object>> {
 
     private final class Cell extends TableCell<List<Object>, Object> {
         private final Column column;
+        private final int at;
 
-        Cell(Column column) {
+        Cell(Column column, int at) {
             this.column = column;
-            if (isNumber(column)) {
-                getStyleClass().add("align-right");
-            }
+            this.at = at;
+            getStyleClass().add("result-" + column.name());
         }
 
         @Override
         protected void updateItem(@Nullable Object value, boolean empty) {
             super.updateItem(value, empty);
-            setText(empty || value == null ? "" : words.cell(column, value));
+            boolean isShown =
+                    !empty && getIndex() >= 0 && getIndex() < getItems().size();
+            List<Object> row = isShown ? getItems().get(getIndex()) : List.of();
+            String text = at < row.size() && at < shown.columns().size() ? label(row, at) : "";
+            setText(text);
+            setAccessibleText(text);
+            setGraphic(
+                    at == barColumn && value instanceof Number part ? new ShareBar(part.doubleValue(), barMax) : null);
+            if (column.name().equals("command")) {
+                Text name = new Text(text.split(" ", 2)[0]);
+                name.getStyleClass().add("command-name");
+                setGraphic(name);
+                setText(text.substring(name.getText().length()));
+            }
+            pseudoClassStateChanged(MARKED, marked.contains(row));
+            pseudoClassStateChanged(UNMARKED, !marked.isEmpty() && !marked.contains(row));
         }
     }
 }

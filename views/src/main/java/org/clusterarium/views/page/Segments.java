@@ -5,46 +5,58 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
-import javafx.scene.layout.HBox;
+import org.controlsfx.control.SegmentedButton;
+import org.jspecify.annotations.Nullable;
 
-/** Buttons side by side, of which exactly one is pressed. Each has its value as user data, and the id {@code <prefix><value>}. */
-public final class Segments<T> extends HBox {
+/** Buttons side by side, of which at most one is pressed. Each has its value as user data, and the id {@code <prefix><value>}. */
+public final class Segments<T> extends SegmentedButton {
     private final String prefix;
     private final Function<T, String> names;
     private final Consumer<T> onChoose;
+    private @Nullable T chosen;
 
     public Segments(String prefix, Function<T, String> names, Consumer<T> onChoose) {
         this.prefix = prefix;
         this.names = names;
         this.onChoose = onChoose;
-        getStyleClass().add("arrangements");
     }
 
-    /** Presses the button of a value that was chosen elsewhere. */
+    /** Presses the button of a value that was chosen elsewhere. Any other value releases all buttons. */
     public void select(T value) {
-        getChildren().forEach(button -> ((ToggleButton) button).setSelected(value.equals(button.getUserData())));
+        chosen = value;
+        getButtons().forEach(button -> button.setSelected(value.equals(button.getUserData())));
     }
 
-    /** Offers these values. If they are those of before, the buttons stay as they are. */
-    public void offer(List<T> values, T chosen) {
-        if (getChildren().stream().map(Node::getUserData).toList().equals(values)) {
-            return;
+    /** Offers these values. If they are those of before, the buttons stay. */
+    public void offer(List<T> values, T pressed) {
+        if (!getButtons().stream().map(Node::getUserData).toList().equals(values)) {
+            getToggleGroup().getToggles().clear();
+            getButtons().setAll(values.stream().map(this::button).toList());
         }
-        getChildren().clear();
-        ToggleGroup group = new ToggleGroup();
-        for (T value : values) {
-            ToggleButton button = new ToggleButton(names.apply(value));
-            button.setId(prefix + value);
-            button.setUserData(value);
-            button.setToggleGroup(group);
-            button.setMinWidth(USE_PREF_SIZE);
-            button.setSelected(value.equals(chosen));
-            button.setOnAction(event -> {
-                button.setSelected(true);
-                onChoose.accept(value);
-            });
-            getChildren().add(button);
-        }
+        select(pressed);
+    }
+
+    private ToggleButton button(T value) {
+        ToggleButton button = new ToggleButton(names.apply(value));
+        button.setId(prefix + value);
+        button.setUserData(value);
+        button.setMinWidth(USE_PREF_SIZE);
+        // arrow keys select a button of a group without an action, and a click releases the pressed one
+        button.selectedProperty().subscribe((before, isPressed) -> {
+            if (isPressed && !value.equals(chosen)) {
+                choose(value);
+            }
+        });
+        button.setOnAction(event -> {
+            if (!button.isSelected()) {
+                choose(value);
+            }
+        });
+        return button;
+    }
+
+    private void choose(T value) {
+        select(value);
+        onChoose.accept(value);
     }
 }

@@ -206,7 +206,7 @@ final class DeploymentPages {
                 of.window().keys(),
                 of.language(),
                 () -> of.window().saveTable().get().map(saver -> saver::save));
-        return new Content(view, elapsed -> {}, view::dispose);
+        return new Content(view, elapsed -> view.pulse(), view::dispose);
     }
 
     private static Content console(Context of) {

@@ -14,6 +14,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -82,7 +83,10 @@ final class KeyboardFocus {
     private static void enter(Node part) {
         List<Node> stops = part.getAccessibleText() == null ? TabStops.in(part) : List.of();
         Stream.of(
-                        stops.stream().filter(stop -> stop instanceof ListView || stop instanceof TableView),
+                        stops.stream()
+                                .filter(stop -> stop instanceof ListView
+                                        || stop instanceof TableView
+                                        || stop instanceof TreeTableView),
                         stops.stream().filter(stop -> stop instanceof TextField field && field.isEditable()),
                         stops.stream())
                 .flatMap(kind -> kind)

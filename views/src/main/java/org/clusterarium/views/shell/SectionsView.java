@@ -50,7 +50,6 @@ final class SectionsView extends VBox {
         navigation.page(place).ifPresent(page -> {
             sections.offer(
                     navigation.pages(place).stream().map(DeploymentPage::id).toList(), page.id());
-            sections.select(page.id());
             DeploymentPage.Content content =
                     made.computeIfAbsent(page, first -> page.make().apply(context));
             if (!shown.equals(Optional.of(content))) {

@@ -15,24 +15,31 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.shape.Circle;
 import javafx.util.Subscription;
 import org.clusterarium.views.commandlog.CommandLogView;
 import org.clusterarium.views.control.Clip;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.timeline.EventsViewModel.Entry;
 import org.clusterarium.views.words.Messages;
 
 /** The page of events: a list to search, from which each moment can be shown. */
-public final class EventsView extends VBox {
+public final class EventsView extends StackPane {
     private final EventsViewModel viewModel;
     private final ListView<Entry> list = new ListView<>();
+    private final Messages texts;
+    private final PageView page;
     private final DateTimeFormatter clock;
     private final Subscription subscription;
 
     /** @param texts of the bundle {@code Timeline} */
     public EventsView(EventsViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
+        this.texts = texts;
         clock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", texts.locale())
                 .withZone(ZoneId.systemDefault());
         // logs look alike
@@ -59,12 +66,7 @@ public final class EventsView extends VBox {
         copy.setId("events-copy");
         copy.setOnAction(event ->
                 Clip.copy(list.getItems().stream().map(this::line).collect(Collectors.joining("\n", "", "\n"))));
-        HBox bar = new HBox(filter, show, copy);
-        bar.getStyleClass().add("command-log-bar");
         list.setId("events-list");
-        Label none = new Label(texts.get("events.none"));
-        none.getStyleClass().add("muted");
-        list.setPlaceholder(none);
         list.setCellFactory(view -> new EntryCell());
         list.setOnMouseClicked(event -> {
             if (event.getClickCount() == 2) {
@@ -77,7 +79,9 @@ public final class EventsView extends VBox {
             }
         });
         VBox.setVgrow(list, Priority.ALWAYS);
-        getChildren().setAll(bar, list);
+        page = new PageView(Parts.column("panel", list), texts.locale());
+        page.tools(filter, show, copy);
+        getChildren().setAll(page);
         subscription = viewModel.entries().subscribe(this::list);
     }
 
@@ -90,6 +94,14 @@ public final class EventsView extends VBox {
     }
 
     private void list(List<Entry> entries) {
+        page.say(
+                entries.isEmpty()
+                        ? texts.get("events.empty")
+                        : texts.get(
+                                "events.answer",
+                                entries.size(),
+                                time(entries.getLast()).replaceFirst("\\.\\d+$", "")),
+                texts.get("events.about"));
         Entry chosen = list.getSelectionModel().getSelectedItem();
         list.getItems().setAll(entries);
         if (chosen != null) {
@@ -117,7 +129,8 @@ public final class EventsView extends VBox {
 
         private final Label time = new Label();
         private final Label words = new Label();
-        private final HBox row = new HBox(time, words);
+        private final Circle kind = new Circle(4);
+        private final HBox row = new HBox(time, kind, words);
 
         EntryCell() {
             time.getStyleClass().add("command-log-time");
@@ -134,7 +147,7 @@ public final class EventsView extends VBox {
                 words.setText(entry.text());
                 // a moment that cannot be shown
                 time.setStyle(entry.isRecorded() ? "" : "-fx-font-style: italic;");
-                words.setStyle("-fx-text-fill: " + entry.kind().colour().cssName() + ";");
+                kind.setStyle("-fx-fill: " + entry.kind().colour().cssName() + ";");
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.investigate.ClientList;
@@ -32,6 +33,9 @@ public final class InvestigationWords {
     private static final int CLIENTS_PER_MILLI = 200;
     /** More addresses say less than their number. */
     private static final int MOST_NODES = 2;
+
+    private static final Pattern SIZE_OPTION = Pattern.compile(
+            "maxmemory(-clients)?|repl-backlog-size|proto-max-bulk-len|auto-aof-rewrite-min-size|.*-bytes|.*buf(fer)?-limit");
 
     private final Messages texts;
     private final Quantities quantities;
@@ -60,6 +64,16 @@ public final class InvestigationWords {
         return texts.has(key) ? texts.get(key) : column.name();
     }
 
+    /** A cell of a row for people. An option that counts bytes also gets its size in KiB or MiB. */
+    public String cell(Table table, List<Object> row, int at) {
+        Table.Column column = table.columns().get(at);
+        String text = cell(column, row.get(at));
+        boolean isSize = column.name().equals("value")
+                && SIZE_OPTION.matcher(row.getFirst().toString()).matches()
+                && text.matches("[0-9]{4,18}");
+        return isSize ? quantities.bytes(Long.parseLong(text)) + " (" + text + ")" : text;
+    }
+
     /** A cell for people. */
     public String cell(Table.Column column, Object cell) {
         if (!(cell instanceof Number number)) {
@@ -67,7 +81,7 @@ public final class InvestigationWords {
         }
         long value = Math.round(number.doubleValue());
         return switch (column.unit()) {
-            case MICROS -> micros(value);
+            case MICROS -> quantities.micros(value);
             case SECONDS -> quantities.duration(value * 1_000);
             case BYTES -> quantities.bytes(value);
             case TIME -> TIME.format(Instant.ofEpochSecond(value));
@@ -90,10 +104,6 @@ public final class InvestigationWords {
                 : String.join(", ", nodes);
     }
 
-    private String micros(long micros) {
-        return micros < MICROS_PER_MILLI ? micros + " µs" : quantities.millis(micros);
-    }
-
     /**
      * The slow log in short.
      *
@@ -101,25 +111,22 @@ public final class InvestigationWords {
      * @param thresholds in microseconds, of nodes that told; only asked if nothing was slow
      */
     public Summary slowLog(SlowLog log, KeyPlaces keys, Map<NodeAddress, Long> thresholds) {
-        Optional<SlowLog.Culprit> culprit = log.culprit();
+        Optional<SlowLog.Culprit> culprit = log.culprit(keys);
         if (culprit.isEmpty()) {
             return new Summary(texts.get("slow.none"), thresholds(thresholds));
         }
         SlowLog.Culprit found = culprit.get();
-        String worst = micros(found.worstMicros());
-        String ofNodeOrCommand = found.node()
-                .map(node -> texts.get("slow.node", node.hostAndPort(), found.percent(), found.command(), worst))
-                .orElseGet(() -> texts.get("slow.command", found.command(), found.percent(), worst));
         return new Summary(
-                log.slowKey(keys)
-                        .map(slow -> texts.get("slow.key", slow.percent(), slow.key(), quantities.count(slow.count())))
-                        .orElse(ofNodeOrCommand),
+                texts.get("slow." + found.cause(), found.name(), found.percent()),
                 texts.get(
                         "slow.detail",
-                        quantities.count(log.entries().size()),
+                        log.entries().size(),
                         TIME.format(
                                 Instant.ofEpochSecond(log.entries().getLast().atSeconds())),
-                        micros(log.micros())));
+                        quantities.micros(log.micros()),
+                        found.worst().command(),
+                        quantities.micros(found.worst().micros()),
+                        found.worst().node().hostAndPort()));
     }
 
     private String thresholds(Map<NodeAddress, Long> thresholds) {
@@ -132,7 +139,7 @@ public final class InvestigationWords {
         }
         return thresholds.values().stream()
                 .max(Long::compare)
-                .map(most -> texts.get("slow.threshold", micros(most)))
+                .map(most -> texts.get("slow.threshold", quantities.micros(most)))
                 .orElse("");
     }
 
@@ -142,22 +149,19 @@ public final class InvestigationWords {
                 quantities.count(list.clients().size()),
                 quantities.count(list.addresses()),
                 quantities.count(list.rate()));
-        return new Summary(
-                list.flood()
-                        .map(flood -> texts.get(
-                                flood.connections() == 1 ? "clients.flood" : "clients.floodOfMany",
-                                flood.who(),
-                                flood.percent(),
+        return list.flood()
+                .map(flood -> new Summary(
+                        texts.get("clients.flood", flood.who(), flood.percent()),
+                        texts.get(
+                                "clients.flood.detail",
                                 quantities.count(flood.perSecond()),
+                                flood.connections(),
+                                nodes(flood.nodes().stream()
+                                        .map(NodeAddress::hostAndPort)
+                                        .toList()),
                                 flood.command(),
-                                flood.nodes().size() == 1
-                                        ? flood.nodes().getFirst().hostAndPort()
-                                        : texts.get(
-                                                "nodes",
-                                                quantities.count(flood.nodes().size())),
-                                quantities.count(flood.connections())))
-                        .orElseGet(() -> texts.get("clients.calm")),
-                detail);
+                                detail)))
+                .orElseGet(() -> new Summary(texts.get("clients.calm"), detail));
     }
 
     public Summary configuration(ConfigurationComparison comparison) {
@@ -168,11 +172,11 @@ public final class InvestigationWords {
             return new Summary(texts.get("configuration.same"), detail);
         }
         String each = differences.stream().map(this::difference).collect(Collectors.joining("; "));
-        return new Summary(
-                differences.size() == 1
-                        ? texts.get("configuration.one", each)
-                        : texts.get("configuration.several", quantities.count(differences.size()), each),
-                detail);
+        return differences.size() == 1
+                ? new Summary(texts.get("configuration.one", each), detail)
+                : new Summary(
+                        texts.get("configuration.several", differences.size()),
+                        texts.get("configuration.each", each, detail));
     }
 
     /** The rare values, which are more often the wrong ones. */
@@ -247,13 +251,12 @@ public final class InvestigationWords {
                         LatencyComparison.isBeyondPercentiles(slowest) ? "latency.onAverage" : "latency.slowest",
                         slowest.command(),
                         slowest.node().hostAndPort(),
-                        micros(Math.round(LatencyComparison.slowness(slowest))),
-                        quantities.count(slowest.calls())),
+                        quantities.micros(Math.round(LatencyComparison.slowness(slowest)))),
                 texts.get(
                         "latency.busiest",
                         busiest.command(),
                         busiest.node().hostAndPort(),
-                        micros(busiest.micros()),
+                        quantities.micros(busiest.micros()),
                         quantities.count(busiest.calls())));
     }
 
@@ -262,7 +265,7 @@ public final class InvestigationWords {
                 "latency.event",
                 event.node().hostAndPort(),
                 event.name(),
-                micros(event.worstMillis() * MICROS_PER_MILLI),
+                quantities.micros(event.worstMillis() * MICROS_PER_MILLI),
                 TIME.format(Instant.ofEpochSecond(event.atSeconds())));
     }
 }

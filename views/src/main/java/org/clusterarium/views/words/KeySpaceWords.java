@@ -93,6 +93,11 @@ public final class KeySpaceWords {
         return quantities.bytes(bytes);
     }
 
+    /** The memory of a prefix, and the number of its keys. */
+    public String amount(PrefixNode node) {
+        return texts.get("amount", quantities.bytes(node.bytes()), node.keys());
+    }
+
     /** All that a rectangle stands for. */
     public String prefix(PrefixNode node, PrefixNode in) {
         return texts.get(

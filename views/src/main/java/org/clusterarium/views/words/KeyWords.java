@@ -31,13 +31,7 @@ public final class KeyWords {
             if (facts.bytes() >= 0) {
                 rows.put(texts.get("size"), quantities.bytes(facts.bytes()));
             }
-            rows.put(
-                    texts.get("expires"),
-                    facts.ttlMillis().isEmpty()
-                            ? texts.get("expires.never")
-                            : texts.get(
-                                    "expires.in",
-                                    quantities.duration(facts.ttlMillis().getAsLong())));
+            rows.put(texts.get("expires"), expiry(facts));
         });
         String node = details.node().hostAndPort();
         if (details.slot().isPresent()) {
@@ -51,6 +45,18 @@ public final class KeyWords {
                 .filter(facts -> !facts.encoding().isEmpty())
                 .ifPresent(facts -> rows.put(texts.get("encoding"), facts.encoding()));
         return rows;
+    }
+
+    /** Such as "in 3 min", or "never". */
+    public String expiry(KeyDetails.Facts facts) {
+        return facts.ttlMillis().isEmpty()
+                ? texts.get("expires.never")
+                : texts.get("expires.in", quantities.duration(facts.ttlMillis().getAsLong()));
+    }
+
+    /** Such as "1,200 keys". */
+    public String keys(long count) {
+        return texts.get("keys", count);
     }
 
     private String type(KeyDetails.Facts facts) {

@@ -92,6 +92,11 @@ public final class Quantities {
         return micros < 1_000_000 ? Math.round(micros / 1_000.0) + " ms" : seconds(micros);
     }
 
+    /** As {@link #millis}, but microseconds below a millisecond, e.g. {@code 85 µs}. */
+    public String micros(long micros) {
+        return micros < 1_000 ? micros + " µs" : millis(micros);
+    }
+
     /** One decimal, e.g. {@code 118.4}. */
     public String rate(double perSecond) {
         return Double.isNaN(perSecond) ? count(perSecond) : String.format(locale, "%,.1f", perSecond);

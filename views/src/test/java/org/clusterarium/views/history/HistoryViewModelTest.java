@@ -171,4 +171,15 @@ class HistoryViewModelTest {
         assertThat(Times.parse("25:00", SampleHistory.NOW, BERLIN)).isEmpty();
         assertThat(Times.parse("yesterday", SampleHistory.NOW, BERLIN)).isEmpty();
     }
+
+    @Test
+    void aYoungHistoryOpensOnTheLastHourUnlessTheUserChoosesTheDay() {
+        shop.setNow(SampleHistory.FIRST + 19 * Period.MINUTE);
+        read();
+        assertThat(read().span()).contains(Span.HOUR);
+
+        viewModel.choose(Span.DAY);
+        read();
+        assertThat(viewModel.choice().get().span()).contains(Span.DAY);
+    }
 }

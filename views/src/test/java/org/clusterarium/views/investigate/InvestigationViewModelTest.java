@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.Participation;
@@ -30,7 +31,8 @@ class InvestigationViewModelTest {
                 new Summary("Answer " + asked, ""),
                 new LinkedHashMap<>(Map.of(Report.Arrangement.BY_TIME, new Table(List.of(), List.of()))),
                 List.of(),
-                new Participation(1, 1, Map.of(), Map.of()));
+                new Participation(1, 1, Map.of(), Map.of()),
+                Set.of());
     }
 
     private void connect() {

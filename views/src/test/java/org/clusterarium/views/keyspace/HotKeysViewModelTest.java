@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys.Way;
@@ -32,7 +33,8 @@ class HotKeysViewModelTest {
                 new Summary("cart:17 is hot", ""),
                 new LinkedHashMap<>(Map.of(Report.Arrangement.BY_KEY, new Table(List.of(), List.of()))),
                 List.of(),
-                new Participation(1, 1, Map.of(), Map.of()));
+                new Participation(1, 1, Map.of(), Map.of()),
+                Set.of());
     }
 
     private void connect() {

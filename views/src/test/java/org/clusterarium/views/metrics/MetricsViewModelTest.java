@@ -26,6 +26,7 @@ class MetricsViewModelTest {
         assertThat(data.fromMicros()).isEqualTo(SampleDeployment.START);
         assertThat(data.faultMicros()).containsExactly(SampleDeployment.KILL, SampleDeployment.BOOT);
         assertThat(data.opsPerSecond()).isNotEmpty().allMatch(point -> point.value() > 0);
+        assertThat(data.memoryBytes()).hasSameSizeAs(data.opsPerSecond()).allMatch(point -> point.value() > 0);
         assertThat(data.messagesPerSecond())
                 .containsKeys(BusMessageType.PING, BusMessageType.PONG, BusMessageType.FAIL);
     }

@@ -2,12 +2,14 @@ package org.clusterarium.app.servers.key;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.servers.survey.NodeQueries.RequestPace;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyQuestions;
@@ -19,10 +21,10 @@ import org.clusterarium.model.topology.NodeAddress;
 final class KeyScan {
     /** Names at which a server looks before it answers. */
     private static final int AT_ONCE = 1_000;
-    /** To ask for the size of a key takes a server some microseconds. */
-    private static final int SIZES_AT_ONCE = 20;
+    /** To describe a key takes a server some microseconds. */
+    private static final int KEYS_PER_PIPELINE = 20;
 
-    private static final int SIZES_PER_SECOND = 400;
+    private static final int KEYS_PER_SECOND = 400;
 
     private final ClusterGateway gateway;
     private final KeySearch search;
@@ -48,23 +50,40 @@ final class KeyScan {
                 .join();
     }
 
-    /** Blocks. Finds at most 1,000 keys, with their sizes. */
+    /** Blocks. Finds at most 1,000 keys. */
     void ofSlot(int slot, NodeAddress master) {
         NodeReply names =
                 ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(AT_ONCE, search.most())));
-        List<KeyId> keys = required(master, names).texts().stream()
-                .map(name -> KeyId.of(name, search.database()))
-                .toList();
-        RequestPace pace = RequestPace.of(SIZES_PER_SECOND, SIZES_AT_ONCE);
-        for (int from = 0; from < keys.size() && isWanted(); from += SIZES_AT_ONCE) {
-            List<KeyId> part = keys.subList(from, Math.min(keys.size(), from + SIZES_AT_ONCE));
-            pace.await(part.size());
-            List<NodeReply> sizes =
-                    ask(master, part.stream().map(KeyQuestions::memory).toList());
-            for (int i = 0; i < part.size(); i++) {
-                tell(part.get(i), master, sizes.get(i) instanceof NodeReply.Whole bytes ? bytes.value() : -1);
+        List<byte[]> keys = required(master, names).texts();
+        list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE), keys.size());
+    }
+
+    /** Tells the listener of keys until it has enough. The server is not asked about the others. */
+    private void list(List<byte[]> names, NodeAddress master, RequestPace pace, long total) {
+        for (int from = 0; from < names.size() && isWanted(); from += KEYS_PER_PIPELINE) {
+            List<KeyId> part = names.subList(from, Math.min(names.size(), from + KEYS_PER_PIPELINE)).stream()
+                    .map(name -> KeyId.of(name, search.database()))
+                    .toList();
+            if (search.withFacts()) {
+                pace.await(part.size());
+                describe(part, master);
+            } else {
+                part.forEach(key -> tell(key, master, Optional.empty()));
             }
-            reached(part.size(), keys.size());
+            reached(part.size(), total);
+        }
+    }
+
+    private void describe(List<KeyId> keys, NodeAddress master) {
+        List<NodeReply> replies = ask(
+                master,
+                keys.stream().flatMap(key -> KeyQuestions.about(key).stream()).toList());
+        int each = replies.size() / keys.size();
+        for (int i = 0; i < keys.size(); i++) {
+            List<NodeReply> about = replies.subList(i * each, (i + 1) * each);
+            // without an answer to TYPE and PTTL, the key would seem to never expire
+            boolean isTold = about.get(0).isOk() && about.get(1).isOk();
+            tell(keys.get(i), master, isTold ? KeyQuestions.facts(about, new NodeReply.Nothing()) : Optional.empty());
         }
     }
 
@@ -87,16 +106,16 @@ final class KeyScan {
 
     private void walk(NodeAddress master) {
         RequestPace pace = RequestPace.of(search.perSecond(), 1);
+        RequestPace describing = RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE);
         String cursor = "0";
         do {
             pace.await(1);
             NodeReply reply = ask(master, NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", AT_ONCE));
             List<NodeReply> page = required(master, reply).items();
             cursor = page.getFirst().text().orElse("0");
-            for (byte[] name : page.get(1).texts()) {
-                tell(KeyId.of(name, search.database()), master, -1);
-            }
-            reached(AT_ONCE, all);
+            List<byte[]> names = page.get(1).texts();
+            list(names, master, describing, all);
+            reached(Math.max(0, AT_ONCE - names.size()), all);
         } while (!cursor.equals("0") && isWanted());
     }
 
@@ -105,9 +124,9 @@ final class KeyScan {
     }
 
     /** Servers may name a key twice. */
-    private synchronized void tell(KeyId key, NodeAddress master, long bytes) {
+    private synchronized void tell(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
         if (found.size() < search.most() && found.add(key)) {
-            listener.found(new KeySearch.Found(key, master, bytes));
+            listener.found(new KeySearch.Found(key, master, facts));
         }
     }
 

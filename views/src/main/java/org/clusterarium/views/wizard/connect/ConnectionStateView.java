@@ -4,24 +4,31 @@ import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
 
 /** The connection behind the deployment shown, as text. */
-public final class ConnectionStateView extends VBox {
+public final class ConnectionStateView extends StackPane {
     private final ConnectionStateViewModel viewModel;
     private final Messages texts;
+    private final VBox panel = Parts.column("connection-state");
+    private final PageView page;
     private final Subscription subscription;
 
     public ConnectionStateView(ConnectionStateViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
         setId("connection-state");
-        getStyleClass().add("connection-state");
+        panel.getStyleClass().add("panel");
+        panel.setMaxHeight(USE_PREF_SIZE);
+        page = new PageView(panel, texts.locale());
+        getChildren().setAll(page);
         Parts.style(this, ConnectView.class, "Connect.css");
         subscription = viewModel.state().subscribe(this::show);
     }
@@ -32,8 +39,9 @@ public final class ConnectionStateView extends VBox {
     }
 
     private void show(ConnectionStateViewModel.State state) {
-        getChildren().clear();
-        add(state.title(), "dialog-title");
+        panel.getChildren().clear();
+        Parts.show(panel, !state.facts().isEmpty());
+        page.say(state.title(), "");
         brief(state.facts()).forEach(fact -> add(fact, "connection-fact"));
         section("state.staleTitle", state.stale(), "connection-stale");
         section("state.missingTitle", state.missing(), "connection-missing");
@@ -44,7 +52,7 @@ public final class ConnectionStateView extends VBox {
             grant.getStyleClass().add("connection-rules");
             Button copy = new Button(texts.get("button.copyRules"));
             copy.setOnAction(event -> Clip.copy(rules));
-            getChildren().addAll(grant, copy);
+            panel.getChildren().addAll(grant, copy);
         });
     }
 
@@ -61,6 +69,6 @@ public final class ConnectionStateView extends VBox {
 
     private void add(String text, String style) {
         Label label = Parts.paragraph(text, style);
-        getChildren().add(label);
+        panel.getChildren().add(label);
     }
 }

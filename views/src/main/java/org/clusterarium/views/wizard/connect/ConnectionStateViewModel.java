@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
@@ -27,7 +29,7 @@ public final class ConnectionStateViewModel {
     /**
      * What there is to say.
      *
-     * @param title of the whole
+     * @param title the state in one sentence
      * @param facts one line each
      * @param stale nodes that give no usable answer, with reason and way out
      * @param missing what this user lacks, by what it is for
@@ -78,6 +80,9 @@ public final class ConnectionStateViewModel {
         List<String> facts = new ArrayList<>();
         Shape shape = moment.snapshot().get().topology().shape();
         facts.add(texts.get("state.shape", texts.get("shape." + shape.name())));
+        Collection<NodeStatus> nodes = moment.snapshot().get().nodes().values();
+        facts.add(texts.get(
+                "state.nodes", nodes.stream().filter(NodeStatus::reachable).count(), nodes.size()));
         String user = connection.settings().user().isEmpty()
                 ? "default"
                 : connection.settings().user();
@@ -108,7 +113,12 @@ public final class ConnectionStateViewModel {
         }
         List<String> rights = missing.stream().map(Permission::command).toList();
         return new State(
-                connection.settings().name(),
+                texts.get(
+                        !connection.troubles().isEmpty()
+                                ? "state.troubled"
+                                : rights.isEmpty() ? "state.fine" : "state.lacking",
+                        connection.settings().name(),
+                        connection.troubles().size()),
                 facts,
                 connection.troubles().stream().map(this::stale).toList(),
                 lacks,

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.clusterarium.views.metrics.MetricsView.ByteFormat;
+import org.clusterarium.views.words.Quantities;
 import org.jfree.chart.axis.TickUnitSource;
 import org.junit.jupiter.api.Test;
 
-class ByteFormatTest {
+class AxisFormatTest {
     @Test
     void theMarksOfAnAxisAreRound() {
-        ByteFormat format = new ByteFormat(Locale.ENGLISH);
-        TickUnitSource marks = ByteFormat.marks();
+        AxisFormat format = new AxisFormat(new Quantities(Locale.ENGLISH)::bytes);
+        TickUnitSource marks = AxisFormat.byteMarks();
         List<String> units = Stream.of(700.0, 50_000.0, 950_000.0, 3_000_000.0)
                 .map(size -> format.format(marks.getCeilingTickUnit(size).getSize()))
                 .toList();

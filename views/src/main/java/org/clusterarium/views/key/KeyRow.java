@@ -1,0 +1,61 @@
+package org.clusterarium.views.key;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.key.KeyDetails;
+import org.clusterarium.model.key.KeySearch.Found;
+import org.clusterarium.model.keyspace.KeyGroup;
+import org.clusterarium.model.keyspace.PrefixNode;
+
+/**
+ * A row of the tree of keys: a key, or a prefix that several keys share.
+ *
+ * @param name of the key, or the whole prefix
+ * @param keys how many of the listed keys it stands for
+ * @param bytes of memory that they take; 0 if no server has told
+ * @param found empty for a prefix
+ * @param children the largest first
+ */
+record KeyRow(String name, long keys, long bytes, Optional<Found> found, List<KeyRow> children) {
+    /** Clients choose the names, and each separator in a name is a level of recursion. */
+    private static final int MAX_PREFIX_LENGTH = 200;
+
+    /** The uppermost rows, the largest first. A prefix that has only one key gets no row. */
+    static List<KeyRow> tree(List<Found> keys) {
+        Map<String, Found> byPath = new HashMap<>();
+        for (Found key : keys) {
+            String name = key.key().name();
+            boolean isLong = name.length() > MAX_PREFIX_LENGTH;
+            byPath.put(isLong ? name.substring(0, MAX_PREFIX_LENGTH) + " " + byPath.size() : name, key);
+        }
+        PrefixNode all = PrefixNode.of(byPath.entrySet().stream()
+                .map(key ->
+                        new KeyGroup(key.getKey(), 1, Math.max(0, key.getValue().bytes())))
+                .toList());
+        // the empty name is a valid one
+        return rows(all.children().isEmpty() && all.keys() > 0 ? List.of(all) : all.children(), byPath);
+    }
+
+    private static List<KeyRow> rows(List<PrefixNode> nodes, Map<String, Found> byPath) {
+        List<KeyRow> rows = new ArrayList<>();
+        for (PrefixNode node : nodes) {
+            Optional<Found> key = Optional.ofNullable(node.children().isEmpty() ? byPath.get(node.name()) : null);
+            String name = key.map(one -> one.key().name()).orElse(node.name());
+            rows.add(new KeyRow(name, node.keys(), node.bytes(), key, rows(node.children(), byPath)));
+        }
+        return rows;
+    }
+
+    Optional<KeyDetails.Facts> facts() {
+        return found.flatMap(Found::facts);
+    }
+
+    /** The same key, as its server describes it now. */
+    KeyRow with(KeyDetails details) {
+        Found now = new Found(details.key(), details.node(), details.facts());
+        return new KeyRow(name, keys, Math.max(0, now.bytes()), Optional.of(now), children);
+    }
+}
