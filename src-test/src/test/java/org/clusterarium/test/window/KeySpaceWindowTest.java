@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
@@ -93,8 +95,13 @@ class KeySpaceWindowTest {
                     .startsWith("{b}:log:");
 
             window.press("show.commands");
-            window.awaitText("log-list", "STRLEN");
-            assertThat(window.text("log-list"))
+            ListView<?> log = (ListView<?>) window.node("log-list");
+            Supplier<String> lines = () -> window.get(() -> log.getItems().toString());
+            Await.until(
+                    "the log has the question for the length",
+                    60,
+                    () -> lines.get().contains("STRLEN"));
+            assertThat(lines.get())
                     .as("questions about each key count as polls")
                     .doesNotContain("PTTL");
         }

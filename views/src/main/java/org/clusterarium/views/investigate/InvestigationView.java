@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -105,11 +105,11 @@ public final class InvestigationView extends StackPane {
                 "mdi2d-download-outline",
                 () -> saver.get().ifPresent(way -> way.save(name, table.shown().csv())));
         save.setText(texts.get("save"));
-        FlowPane choices = Parts.flow(arrangements);
-        choices.getChildren().addAll(subject.tools(viewModel::ask));
-        choices.getChildren().add(filter);
-        HBox.setHgrow(choices, Priority.ALWAYS);
-        page.tools(choices, refresh, save);
+        List<Node> tools = new ArrayList<>(List.of(arrangements));
+        tools.addAll(subject.tools(viewModel::ask));
+        tools.addAll(List.of(filter, Parts.gap(), refresh, save));
+        tools.stream().map(Region.class::cast).forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
+        page.tools(tools.toArray(Node[]::new));
         getChildren().setAll(page);
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (FILTER.match(event)) {

@@ -73,18 +73,18 @@ final class KeyTree extends TreeTableView<KeyRow> {
     }
 
     private void addColumns() {
-        add("key", 400, row -> row.name() + (row.found().isEmpty() ? "*" : ""), Comparator.comparing(KeyRow::name));
+        add("key", 340, row -> row.name() + (row.found().isEmpty() ? "*" : ""), Comparator.comparing(KeyRow::name));
         add("type", 110, this::type, Comparator.comparingLong(KeyRow::keys).thenComparing(this::type));
-        add("bytes", 170, row -> row.bytes() > 0 ? quantities.bytes(row.bytes()) : Quantities.UNKNOWN, BY_SIZE);
-        add("expires", 110, row -> row.facts().map(words::expiry).orElse(""), Comparator.comparingLong(KeyTree::ttl));
+        add("bytes", 210, row -> row.bytes() > 0 ? quantities.bytes(row.bytes()) : Quantities.UNKNOWN, BY_SIZE);
+        add("expires", 120, row -> row.facts().map(words::expiry).orElse(""), Comparator.comparingLong(KeyTree::ttl));
         Function<KeyRow, String> node =
                 row -> row.found().map(key -> key.node().hostAndPort()).orElse("");
         add(
                 "slot",
-                80,
+                100,
                 row -> row.found().map(key -> quantities.count(slot(row))).orElse(""),
                 Comparator.comparingInt(KeyTree::slot));
-        add("node", 160, node, Comparator.comparing(node));
+        add("node", 170, node, Comparator.comparing(node));
     }
 
     private String type(KeyRow row) {

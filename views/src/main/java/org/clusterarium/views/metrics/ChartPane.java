@@ -29,8 +29,9 @@ class ChartPane extends Region {
 
     /** Takes the colours of the theme again. */
     final void dress(ChartTheme theme) {
-        // FXGraphics2D forgets the font whenever it restores a clip, and then believes that it is still set
+        // FXGraphics2D forgets font and fill whenever it restores a clip, and then believes that they are still set
         canvas.getGraphicsContext2D().setFont(theme.canvasFont());
+        canvas.getGraphicsContext2D().setFill(theme.canvasFill());
         // drawn once for all changes
         chart.setNotify(false);
         theme.dress(chart);

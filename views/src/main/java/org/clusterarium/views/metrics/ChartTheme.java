@@ -93,6 +93,11 @@ final class ChartTheme {
         return javafx.scene.text.Font.font(font().getFamily(), font().getSize());
     }
 
+    /** The background, for the canvas below the chart. */
+    javafx.scene.paint.Color canvasFill() {
+        return palette.color(Token.SURFACE);
+    }
+
     private Font font() {
         return new Font(Font.SANS_SERIF, Font.PLAIN, (int) Math.round(palette.em() * FONT_EM));
     }

@@ -99,7 +99,7 @@ public final class DotChart extends ChartPane {
         time.setDateFormatOverride(new SimpleDateFormat(
                 x.getMax() - x.getMin() < TimeUnit.DAYS.toMillis(1) ? "HH:mm:ss" : "MM-dd HH:mm", Locale.ROOT));
         // whole powers of ten, and room for the dots that lie on them
-        durations.setRange(Math.pow(10, Math.floor(y.getMin()) - 0.2), Math.pow(10, Math.ceil(y.getMax()) + 0.2));
+        durations.setRange(Math.pow(10, Math.floor(y.getMin()) - 0.2), Math.pow(10, Math.ceil(y.getMax()) + 0.35));
         chart.setNotify(true);
     }
 

@@ -44,7 +44,7 @@ public final class PageView extends VBox {
         Parts.style(this, PageView.class, "Page.css");
         answer.setId("page-answer");
         detail.setId("page-detail");
-        main.getChildren().setAll(tools, body);
+        main.getChildren().setAll(body);
         VBox.setVgrow(below, Priority.ALWAYS);
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox.setHgrow(main, Priority.ALWAYS);
@@ -52,8 +52,8 @@ public final class PageView extends VBox {
         column.getStyleClass().addAll("panel", "page-column");
         main.setPrefWidth(0);
         column.prefWidthProperty().bind(widthProperty().multiply(COLUMN_SHARE));
-        // the answer stands above the column too, so that it keeps its lines when the column opens
-        getChildren().setAll(answer, detail, notes, below);
+        // answer and tools stand above the column too, so that nothing jumps when the column opens
+        getChildren().setAll(answer, detail, notes, tools, below);
         Parts.show(notes, false);
         Parts.show(tools, false);
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {
