@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ServerCluster;
@@ -58,6 +60,50 @@ class KeySpaceWindowTest {
             assertThat(window.get(
                             () -> List.copyOf(window.part(ResultTable.class).getItems())))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void keysAreATreeWithTypeSizeAndExpiry() throws IOException {
+        Tools.need("redis-server");
+        Tools.need("redis-cli");
+        try (ServerCluster cluster = new ServerCluster(folder, "", "");
+                ConnectedWindow window = new ConnectedWindow(folder)) {
+            cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
+            cluster.create(0);
+            assertThat(cluster.node(0).cli("EVAL", FILL, "1", "{b}")).doesNotContain("ERR");
+            cluster.node(0).cli("EXPIRE", "{b}:hot", "36000");
+            String hotBytes = cluster.node(0).cli("MEMORY", "USAGE", "{b}:hot");
+            window.operate("127.0.0.1:" + cluster.node(0).port(), 3);
+
+            window.press("show.keysearch");
+            window.awaitText("page-answer", "501 keys match");
+            window.awaitText("key-tree", "{b}:log:*\n500 keys\n");
+            window.awaitText("key-tree", "{b}:hot\nhash\n" + hotBytes + " B\nin 10 h\n3,300\n");
+
+            window.onFx(window.node("key-tree")::requestFocus);
+            List.of(KeyCode.HOME, KeyCode.DOWN, KeyCode.RIGHT, KeyCode.DOWN).forEach(window::key);
+            window.node("key-details");
+            assertThat(window.<String>get(() -> window.window()
+                            .keys()
+                            .chosen()
+                            .shown()
+                            .get()
+                            .orElseThrow()
+                            .key()
+                            .name()))
+                    .startsWith("{b}:log:");
+
+            window.press("show.commands");
+            ListView<?> log = (ListView<?>) window.node("log-list");
+            Supplier<String> lines = () -> window.get(() -> log.getItems().toString());
+            Await.until(
+                    "the log has the question for the length",
+                    60,
+                    () -> lines.get().contains("STRLEN"));
+            assertThat(lines.get())
+                    .as("questions about each key count as polls")
+                    .doesNotContain("PTTL");
         }
     }
 }
