@@ -29,7 +29,9 @@ public final class Completeness {
 
     private static boolean isKilled(ClusterNode node, DeploymentSnapshot snapshot) {
         NodeStatus status = snapshot.nodes().get(node.id());
-        return status != null && status.process() == ProcessState.KILLED && !snapshot.topology().isServing(node);
+        return status != null
+                && status.process() == ProcessState.KILLED
+                && !snapshot.topology().isServing(node);
     }
 
     /** Whether every slot is served, or every group of servers has one master that all Sentinels name. */

@@ -46,7 +46,8 @@ public final class WriteCheck {
 
     /** So it is at the start, and after a busy machine has interrupted the writes without any fault. */
     private static boolean isUnknown(ProbeReport probe) {
-        return probe.lost().isEmpty() && (probe.acknowledged() > 0 || !probe.outages().isEmpty());
+        return probe.lost().isEmpty()
+                && (probe.acknowledged() > 0 || !probe.outages().isEmpty());
     }
 
     private static OptionalLong lastFault(Timeline timeline, long sinceMicros) {

@@ -2,7 +2,6 @@ package org.clusterarium.test.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.deployment.LabNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +19,7 @@ import javafx.scene.input.MouseButton;
 import javafx.stage.Window;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;

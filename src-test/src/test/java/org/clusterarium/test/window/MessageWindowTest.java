@@ -68,7 +68,10 @@ class MessageWindowTest {
             Await.until("the step is shown", 20, () -> {
                 boolean stands = lab.clock().orElseThrow().speed() == 0;
                 window.settle();
-                return stands && window.get(() -> window.window().moment().timeMicros().get()) == lab.nowMicros();
+                return stands
+                        && window.get(() ->
+                                        window.window().moment().timeMicros().get())
+                                == lab.nowMicros();
             });
             return window.get(() -> written(window).stream()
                     .map(Sprite::box)

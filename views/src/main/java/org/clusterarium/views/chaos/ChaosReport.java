@@ -13,7 +13,12 @@ import java.util.List;
  * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
  */
 public record ChaosReport(
-        long startMicros, List<StorySentence> story, List<StorySentence> later, String next, List<Stopwatch> outages, String cause) {
+        long startMicros,
+        List<StorySentence> story,
+        List<StorySentence> later,
+        String next,
+        List<Stopwatch> outages,
+        String cause) {
     public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), "", List.of(), "");
 
     public ChaosReport {

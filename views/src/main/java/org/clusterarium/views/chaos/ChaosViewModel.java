@@ -176,7 +176,8 @@ public final class ChaosViewModel {
     /** The past has the rest of its story instead. In a large cluster the headline says it, and once is costly enough. */
     private String next(long now) {
         return moment.timeline()
-                .filter(any -> moment.live().get() && moment.snapshot().get().nodes().size() <= MANY_NODES)
+                .filter(any ->
+                        moment.live().get() && moment.snapshot().get().nodes().size() <= MANY_NODES)
                 .map(timeline -> moments.write(timeline, now).next())
                 .orElse("");
     }

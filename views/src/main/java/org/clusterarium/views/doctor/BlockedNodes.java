@@ -1,22 +1,22 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
-import java.util.stream.Collectors;
-import org.clusterarium.model.watch.Deployment;
-import java.util.concurrent.Executor;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.investigate.Investigator;
-import org.clusterarium.views.control.LatestRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.clusterarium.views.moment.MomentViewModel;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
-import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.LatestRequest;
+import org.clusterarium.views.moment.MomentViewModel;
 
 /**
  * Finds servers that long commands block again and again. Their own slow logs tell it, so the load of this computer does not count. The logs are read only
@@ -61,7 +61,8 @@ final class BlockedNodes {
 
     /** A finding for each blocked node, and when its last long command ended, in microseconds of Unix time. */
     Map<Finding, Long> found() {
-        return found(log, moment.snapshot().get().topology(), moment.timeMicros().get());
+        return found(
+                log, moment.snapshot().get().topology(), moment.timeMicros().get());
     }
 
     static Map<Finding, Long> found(SlowLog log, ClusterTopology topology, long nowMicros) {

@@ -61,7 +61,9 @@ public final class DoctorViewModel {
         return health.opener().isPresent()
                 && moment.operations().isPresent()
                 && moment.live().get()
-                && (action.wizard().isPresent() || action.page().equals("sentinels") || moment.clock().isEmpty());
+                && (action.wizard().isPresent()
+                        || action.page().equals("sentinels")
+                        || moment.clock().isEmpty());
     }
 
     public boolean canPlan() {

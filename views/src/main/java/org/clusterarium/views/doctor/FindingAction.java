@@ -1,8 +1,8 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.check.SentinelFinding;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;

@@ -1,9 +1,6 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.views.words.Evidence;
-import org.clusterarium.model.topology.NodeId;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +27,12 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.Evidence;
 
 /**
  * How the deployment shown is: the one answer in the window. Each snapshot is judged, together with the latest close look at the servers, which tells their

@@ -1,6 +1,5 @@
 package org.clusterarium.views.operation;
 
-import org.clusterarium.model.topology.SlotSet;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.OperationPace;
@@ -15,6 +14,7 @@ import org.clusterarium.model.preview.MoveRates.Estimate;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * A plan that waits for Apply, and what is known about it.

@@ -87,7 +87,8 @@ public final class Motion {
 
     /** Whether the words of a message cover a point. They are painted above the nodes. */
     public boolean hasWordsAt(double x, double y) {
-        return sprites.stream().anyMatch(sprite -> sprite.hasWords() && sprite.box().contains(x, y));
+        return sprites.stream()
+                .anyMatch(sprite -> sprite.hasWords() && sprite.box().contains(x, y));
     }
 
     private void timer(Spot spot, double fraction) {

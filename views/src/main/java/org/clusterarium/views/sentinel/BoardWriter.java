@@ -1,6 +1,5 @@
 package org.clusterarium.views.sentinel;
 
-import org.clusterarium.model.topology.NodeAddress;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
@@ -123,7 +123,9 @@ final class BoardWriter {
                                     state(sentinel, master),
                                     sentinel.inTilt() || master.instance().state() != DownState.UP);
                         case MASTER ->
-                            new Cell(names.apply(master.instance().address()), !text.equals(column.value.apply(leading)));
+                            new Cell(
+                                    names.apply(master.instance().address()),
+                                    !text.equals(column.value.apply(leading)));
                         case HEARD -> heard(Long.parseLong(text));
                         case SENTINELS -> new Cell(text, master.usableSentinels() < master.voters());
                         default -> new Cell(text, !text.equals(column.value.apply(leading)));

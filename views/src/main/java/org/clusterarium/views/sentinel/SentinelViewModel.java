@@ -1,7 +1,5 @@
 package org.clusterarium.views.sentinel;
 
-import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.model.topology.NodeAddress;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +16,8 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -99,7 +99,8 @@ public final class SentinelViewModel {
 
     private void show(DeploymentSnapshot now) {
         boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
-        BoardWriter writer = new BoardWriter(texts, zone, isLab ? NodeNames.of(now)::ofAddress : NodeAddress::hostAndPort);
+        BoardWriter writer =
+                new BoardWriter(texts, zone, isLab ? NodeNames.of(now)::ofAddress : NodeAddress::hostAndPort);
         board.set(new SentinelBoard(writer.write(now.sentinels())));
     }
 

@@ -1,7 +1,5 @@
 package org.clusterarium.views.shell;
 
-import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.check.Finding;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +17,7 @@ import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
@@ -96,7 +95,8 @@ final class AnswerView extends HBox {
     private void show(Optional<Standing> standing) {
         setVisible(standing.isPresent());
         // without any answer, the program cannot tell what happens now
-        next.setVisible(!health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
+        next.setVisible(
+                !health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);

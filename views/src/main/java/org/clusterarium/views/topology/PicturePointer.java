@@ -135,7 +135,8 @@ final class PicturePointer {
         openMenu.ifPresent(ContextMenu::hide);
         double x = inScene(event.getX());
         double y = inScene(event.getY());
-        boolean isOnNode = scene.get().layout().nodeAt(x, y).isPresent() && !motion.get().hasWordsAt(x, y);
+        boolean isOnNode =
+                scene.get().layout().nodeAt(x, y).isPresent() && !motion.get().hasWordsAt(x, y);
         if (!isOnNode && showMessage(x, y, event)) {
             return;
         }

@@ -2,14 +2,14 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.check.Finding;
-import java.util.List;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
-import org.clusterarium.model.check.SentinelFinding;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FindingActionTest {
@@ -22,11 +22,14 @@ class FindingActionTest {
     @Test
     void findingsOfSentinelsAndOfSlowNodesHaveAButton() {
         assertThat(Stream.of(
-                                new SentinelFinding.MasterDown("main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
+                                new SentinelFinding.MasterDown(
+                                        "main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
                                 new SentinelFinding.NoFitReplica("main", List.of()),
                                 new SentinelFinding.Dead(master, "main", 3, 2),
                                 new Finding.SlowNode(master, 650))
-                        .map(finding -> FindingAction.of(finding, topology).orElseThrow().key()))
+                        .map(finding -> FindingAction.of(finding, topology)
+                                .orElseThrow()
+                                .key()))
                 .containsExactly("action.FAILOVER", "action.ADD_NODE", "action.sentinels", "action.slowlog");
     }
 }

@@ -63,7 +63,11 @@ class NodesViewModelTest {
     @Test
     void aNodeThatHangsShowsForHowLongItsQuestionIsOpen() {
         moment.deployment().set(Optional.of(remote));
-        ClusterNode hung = moment.snapshot().get().topology().node(SampleDeployment.HOST03_6381).orElseThrow();
+        ClusterNode hung = moment.snapshot()
+                .get()
+                .topology()
+                .node(SampleDeployment.HOST03_6381)
+                .orElseThrow();
         answered(hung, 0, 8, 80_000);
         remote.sent(new CommandLog.Entry(
                 1, remote.nowMicros() - 7_000_000, hung.address(), "INFO", true, false, Optional.empty()));
