@@ -1,11 +1,14 @@
 package org.clusterarium.app.window;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
@@ -24,6 +27,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
     private final ChannelsFile file;
     private final Predicate<String> isConnection;
     private final NotificationPolicy policy = new NotificationPolicy();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Notifier notifier = new Notifier(this::words, Notifier.RETRIES, this::warn);
     private final ExecutorService writing =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
@@ -79,8 +83,11 @@ final class WindowNotifications implements Notifications, AutoCloseable {
         return new IncidentWords(language, ZoneId.systemDefault());
     }
 
+    /** Each problem once: a broken way fails at every change of state, and the notice would cover the window during each incident. */
     private void warn(String problem) {
-        window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+        if (warned.add(problem)) {
+            window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 
 /**
@@ -39,7 +40,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                 return Optional.of(since(timeline, start.getAsLong(), nowMicros));
             }
             if (all) {
-                OptionalLong trouble = firstSign(events);
+                OptionalLong trouble = firstSign(timeline, events);
                 return trouble.isPresent()
                         ? Optional.of(since(timeline, trouble.getAsLong(), nowMicros))
                         : Optional.empty();
@@ -86,8 +87,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return nowMicros == Long.MAX_VALUE ? nowMicros : nowMicros + 1;
     }
 
-    /** When the last trouble began: signs that follow each other closely belong together. */
-    private static OptionalLong firstSign(List<TraceEvent> events) {
+    /** When the last trouble began: signs that follow each other closely belong together, and so do all signs of one outage. */
+    private static OptionalLong firstSign(Timeline timeline, List<TraceEvent> events) {
         OptionalLong first = OptionalLong.empty();
         boolean isSure = false;
         for (int i = events.size() - 1; i >= 0; i--) {
@@ -100,7 +101,9 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled
                     || event instanceof TraceEvent.ElectionStarted;
-            if (isSure && event.timeMicros() < first.orElseThrow() - ONE_TROUBLE_MICROS) {
+            if (isSure
+                    && event.timeMicros() < first.orElseThrow() - ONE_TROUBLE_MICROS
+                    && !hasSilentOwner(timeline.snapshotAt(first.orElseThrow() - 1))) {
                 return first;
             }
             if (isSign || isSure && isHint) {
@@ -109,6 +112,13 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             }
         }
         return first;
+    }
+
+    private static boolean hasSilentOwner(DeploymentSnapshot snapshot) {
+        return snapshot.topology().masters().stream()
+                .filter(master -> !master.slots().isEmpty())
+                .map(master -> snapshot.nodes().get(master.id()))
+                .anyMatch(status -> status != null && !status.reachable());
     }
 
     /** When the last blow among the events began; repairs do not count. */

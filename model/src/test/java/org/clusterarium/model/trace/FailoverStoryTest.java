@@ -28,9 +28,15 @@ import static org.clusterarium.model.trace.StoryKind.SYNCHRONISED_FULLY;
 import static org.clusterarium.model.trace.StoryKind.VOTE;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,6 +193,21 @@ class FailoverStoryTest {
                 .filteredOn(step -> step.kind() == NO_MAJORITY)
                 .extracting(StoryStep::count)
                 .containsExactly(0);
+    }
+
+    @Test
+    void aSignLongAfterTheFailureBelongsToTheSameOutage() {
+        RecordedTimeline real = new RecordedTimeline();
+        real.append(Sample.snapshot(500_000, Sample.healthy()));
+        real.append(new TraceEvent.Answering(KILL, M2, false));
+        NodeStatus silent =
+                new NodeStatus(M2, ProcessState.UNKNOWN, false, 0, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
+        real.append(new DeploymentSnapshot(
+                KILL, Sample.healthy(), List.of(), Map.of(M2, silent), ClusterHealth.UNKNOWN, ProbeReport.NONE));
+        real.append(new TraceEvent.Failed(KILL + 79_000_000, M2, M1, true, 2, 2));
+
+        assertThat(FailoverStory.latest(real, Long.MAX_VALUE).orElseThrow().startMicros())
+                .isEqualTo(KILL);
     }
 
     @Test

@@ -27,6 +27,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
             case SentinelFinding.NoFitReplica f -> open(WizardKind.ADD_NODE, Optional.empty());
             // that table shows which Sentinel differs, and lets them forget dead servers
             case SentinelFinding f -> show("sentinels");
+            case Finding.MemoryFull f -> show("configuration");
             case Finding.SlowNode f -> show("slowlog");
             case Finding.SlotsUneven f -> open(WizardKind.REBALANCE, Optional.empty());
             case Finding.OneHost f -> open(WizardKind.ADD_NODE, Optional.empty());

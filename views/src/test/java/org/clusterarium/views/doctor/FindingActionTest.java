@@ -20,16 +20,22 @@ class FindingActionTest {
     private final NodeId master = topology.masters().getFirst().id();
 
     @Test
-    void findingsOfSentinelsAndOfSlowNodesHaveAButton() {
+    void findingsOfSentinelsAndOfSlowOrFullNodesHaveAButton() {
         assertThat(Stream.of(
                                 new SentinelFinding.MasterDown(
                                         "main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
                                 new SentinelFinding.NoFitReplica("main", List.of()),
                                 new SentinelFinding.Dead(master, "main", 3, 2),
-                                new Finding.SlowNode(master, 650))
+                                new Finding.SlowNode(master, 650),
+                                new Finding.MemoryFull(master, 1))
                         .map(finding -> FindingAction.of(finding, topology)
                                 .orElseThrow()
                                 .key()))
-                .containsExactly("action.FAILOVER", "action.ADD_NODE", "action.sentinels", "action.slowlog");
+                .containsExactly(
+                        "action.FAILOVER",
+                        "action.ADD_NODE",
+                        "action.sentinels",
+                        "action.slowlog",
+                        "action.configuration");
     }
 }
