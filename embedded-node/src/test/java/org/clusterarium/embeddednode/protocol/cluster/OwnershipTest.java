@@ -104,7 +104,7 @@ class OwnershipTest {
 
         assertThat(target.effects)
                 .filteredOn(Effect.SaveClusterConfig.class::isInstance)
-                .containsExactly(target.effects.getFirst());
+                .containsExactly(target.effects.get(0));
         assertThat(target.effects).anyMatch(Effect.SendBus.class::isInstance);
         assertThat(synced(target))
                 .singleElement()
