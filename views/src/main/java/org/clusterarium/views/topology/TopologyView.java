@@ -46,7 +46,7 @@ public final class TopologyView extends VBox implements FrameView {
     private final PicturePointer pointer;
     private final StackPane stage;
     private final Label empty;
-    /** JavaFX paints the backgrounds of all parents below whatever has moved, but skips a sibling that the canvas covers. Rounded ones cost the most. */
+    /** Where a message moves, JavaFX paints the backgrounds of all parents again. It skips a sibling that the canvas covers. */
     private final Region backdrop = new Region();
 
     private Optional<DragViewModel> drag = Optional.empty();
