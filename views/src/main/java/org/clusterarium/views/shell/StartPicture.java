@@ -41,9 +41,12 @@ final class StartPicture extends VBox {
         setVisible(true);
     }
 
-    /** With reduced motion it shows the first moment only. */
+    /** With reduced motion it shows the first moment only. It does the same while the user is away, so that an idle window costs little. */
     void pulse(long elapsedWallMicros) {
-        playedMicros = isVisible() && !window.reduceMotion().get() ? playedMicros + elapsedWallMicros : 0;
+        boolean plays = isVisible()
+                && !window.reduceMotion().get()
+                && !window.moment().unattended().get();
+        playedMicros = plays ? playedMicros + elapsedWallMicros : 0;
     }
 
     void draw() {
