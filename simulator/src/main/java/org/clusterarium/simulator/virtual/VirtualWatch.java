@@ -35,6 +35,7 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
 import org.clusterarium.simulator.fault.SimulatedProcess;
+import org.clusterarium.simulator.workload.Disturbances;
 
 /** Asks the nodes of a run again and again, as the observer of a real lab does, and writes what they say into a timeline. */
 final class VirtualWatch {
@@ -55,6 +56,7 @@ final class VirtualWatch {
     private final NodeReader reader;
     private final ReplicationAssembler replication;
     private final Map<NodeAddress, NodeObservation> observed = new LinkedHashMap<>();
+    private final Disturbances disturbances = new Disturbances();
     private OwnViews views = new OwnViews(Map.of());
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
@@ -78,10 +80,7 @@ final class VirtualWatch {
     void start() {
         tap.record();
         simulation.observe(sentinels);
-        run.setOnFault(fault -> {
-            run.probe().forgetCheck();
-            timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault));
-        });
+        run.setOnFault(fault -> timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault)));
         run.setOnChange(this::ask);
         recall(simulation.nowMicros());
         poll();
@@ -185,6 +184,9 @@ final class VirtualWatch {
     }
 
     private Surroundings surroundings() {
+        if (disturbances.areNew(timeline)) {
+            run.probe().forgetCheck();
+        }
         return Surroundings.ofLab(
                 run.hosts(),
                 describeAll(false),

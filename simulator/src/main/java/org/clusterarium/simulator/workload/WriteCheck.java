@@ -8,9 +8,8 @@ import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.model.trace.TraceEvent;
 
-/** Decides when acknowledged writes are looked for: once at the start and after each fault, when the cluster has been settled for a moment. */
+/** Decides when acknowledged writes are looked for: once at the start and after each fault or failover, when the cluster has been settled for a moment. */
 public final class WriteCheck {
     private static final long CALM_MICROS = 500_000;
 
@@ -27,7 +26,7 @@ public final class WriteCheck {
     public void consider(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
         settledSinceMicros = Completeness.isSettled(snapshot) ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
-        OptionalLong fault = lastFault(timeline, checkedMicros);
+        OptionalLong fault = Disturbances.last(timeline, checkedMicros);
         // what a fault does is seen a little later
         long calmSinceMicros = Math.max(settledSinceMicros, fault.orElse(0));
         boolean calm = settledSinceMicros != Long.MAX_VALUE && now - calmSinceMicros >= CALM_MICROS;
@@ -48,12 +47,5 @@ public final class WriteCheck {
     private static boolean isUnknown(ProbeReport probe) {
         return probe.lost().isEmpty()
                 && (probe.acknowledged() > 0 || !probe.outages().isEmpty());
-    }
-
-    private static OptionalLong lastFault(Timeline timeline, long sinceMicros) {
-        return timeline.events(sinceMicros, Long.MAX_VALUE).stream()
-                .filter(TraceEvent.FaultInjected.class::isInstance)
-                .mapToLong(TraceEvent::timeMicros)
-                .max();
     }
 }

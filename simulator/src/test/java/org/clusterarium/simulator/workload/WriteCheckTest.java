@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
@@ -67,6 +68,20 @@ class WriteCheckTest {
         look(1, first);
 
         assertThat(checks).hasSize(1);
+    }
+
+    @Test
+    void aFailoverWithoutAnyFaultIsNewOnceAndIsChecked() {
+        ProbeReport known = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
+        Disturbances disturbances = new Disturbances();
+        look(1, known);
+        timeline.append(
+                new TraceEvent.BecameReplica(seconds(2), new NodeId("a".repeat(40)), new NodeId("b".repeat(40))));
+        look(3, known);
+
+        assertThat(checks).hasSize(1);
+        assertThat(disturbances.areNew(timeline)).isTrue();
+        assertThat(disturbances.areNew(timeline)).isFalse();
     }
 
     private void look(long second) {

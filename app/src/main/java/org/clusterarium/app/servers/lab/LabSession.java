@@ -33,6 +33,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.workload.Disturbances;
 import org.clusterarium.simulator.workload.ProbeOptions;
 import org.clusterarium.simulator.workload.ProbeWorkload;
 import org.clusterarium.simulator.workload.WriteCheck;
@@ -51,6 +52,7 @@ public final class LabSession implements AutoCloseable {
     private final Optional<SessionWork> work;
     private final Optional<SentinelWatch> watch;
     private final ReplicationAssembler replication = new ReplicationAssembler();
+    private final Disturbances disturbances = new Disturbances();
     private final Quiet quiet;
 
     private LabSession(String name, EmbeddedLab lab, List<String> masterNames, Optional<SessionWork.Maker> worker) {
@@ -186,7 +188,6 @@ public final class LabSession implements AutoCloseable {
     /** Injects a fault and polls at once when it is in force; as {@link org.clusterarium.model.deployment.Lab#inject}. */
     public CompletionStage<Void> inject(Fault fault) {
         happened();
-        probe.forgetCheck();
         CompletionStage<Void> done = lab.inject(fault);
         done.whenComplete((nothing, failure) -> refresh());
         return done;
@@ -203,6 +204,9 @@ public final class LabSession implements AutoCloseable {
     }
 
     private Surroundings surroundings() {
+        if (disturbances.areNew(lab.timeline())) {
+            probe.forgetCheck();
+        }
         return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
     }
 
