@@ -280,7 +280,8 @@ public final class Inspector {
         }
         // both need the same rights, and each refusal is noted in the server's ACL LOG
         if (!configuration.isEmpty()) {
-            List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).getFirst().items().stream()
+            List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).stream()
+                    .flatMap(reply -> reply.items().stream())
                     .flatMap(user -> user.name().stream())
                     .toList();
             if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {

@@ -126,13 +126,12 @@ public final class MasterProbes {
 
     /** Whether the ACL of a server has refused a command that writes within the last minute. False also if the server does not tell. */
     static boolean hasDeniedWrites(NodeQueries questions, NodeAddress node) {
-        List<NodeCommand> aboutDenied =
-                questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).getFirst().items().stream()
-                        .map(NodeReply::fields)
-                        .filter(entry ->
-                                field(entry, "reason").equals("command") && isRecent(field(entry, "age-seconds")))
-                        .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
-                        .toList();
+        List<NodeCommand> aboutDenied = questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).stream()
+                .flatMap(reply -> reply.items().stream())
+                .map(NodeReply::fields)
+                .filter(entry -> field(entry, "reason").equals("command") && isRecent(field(entry, "age-seconds")))
+                .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
+                .toList();
         // the flags of a command are the only list in its description that can hold this word
         return questions.ask(node, aboutDenied).stream()
                 .flatMap(reply -> reply.items().stream())
