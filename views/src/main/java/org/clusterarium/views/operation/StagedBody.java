@@ -193,7 +193,10 @@ final class StagedBody {
             Label text = Parts.paragraph(words.reason(difference.reason()));
             box.getChildren().addAll(pill, text);
         }
-        box.getChildren().add(preview.warnings(story));
+        // checks that found no risk looked at a cluster that has changed since
+        if (box.getChildren().isEmpty() || !story.warnings().isEmpty()) {
+            box.getChildren().add(preview.warnings(story));
+        }
         return box;
     }
 }
