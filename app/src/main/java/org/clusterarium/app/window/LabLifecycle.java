@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LabLifecycle implements AutoCloseable {
     private final WindowViewModel window;
+    private final RunningLabs running;
     private final LabStarter starter;
 
     private @Nullable Thread starting;
@@ -29,8 +30,10 @@ final class LabLifecycle implements AutoCloseable {
         LabSession start() throws LabStartException;
     }
 
-    LabLifecycle(WindowViewModel window, LabStarter starter) {
+    /** @param running shows the lab, and lets the user end it */
+    LabLifecycle(WindowViewModel window, RunningLabs running, LabStarter starter) {
         this.window = window;
+        this.running = running;
         this.starter = starter;
     }
 
@@ -63,7 +66,18 @@ final class LabLifecycle implements AutoCloseable {
             thread.interrupt();
             joinUninterruptibly(thread);
         }
-        lab().ifPresent(LabSession::close);
+        end();
+    }
+
+    /** Closes the lab; {@link #start} then starts a new one. */
+    private void end() {
+        Optional<LabSession> ended;
+        synchronized (this) {
+            ended = lab();
+            lab = null;
+            isShown = false;
+        }
+        ended.ifPresent(LabSession::close);
     }
 
     private void run() {
@@ -117,7 +131,7 @@ final class LabLifecycle implements AutoCloseable {
             isShown = true;
         }
         window.refresh().set(session.cluster()::refresh);
-        window.watch(session.cluster());
+        running.show(session.cluster(), this::end);
     }
 
     private void failed(Page page) {

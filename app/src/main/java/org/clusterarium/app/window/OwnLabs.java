@@ -68,6 +68,10 @@ public final class OwnLabs implements Labs, AutoCloseable {
         window.simulations().set(Optional.of(simulations));
     }
 
+    RunningLabs running() {
+        return running;
+    }
+
     OwnSimulations simulations() {
         return simulations;
     }

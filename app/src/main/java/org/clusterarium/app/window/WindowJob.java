@@ -84,8 +84,9 @@ final class WindowJob {
         Openers openers = offerFiles(host);
         loaded.problem().ifPresent(problem -> warn(window, problem));
         SettingsKeeper keeper = new SettingsKeeper(window, this::save);
-        try (LabLifecycle lifecycle = new LabLifecycle(window, () -> measured(startLab(window, options), host));
-                OwnLabs labs = new OwnLabs(window);
+        try (OwnLabs labs = new OwnLabs(window);
+                LabLifecycle lifecycle =
+                        new LabLifecycle(window, labs.running(), () -> measured(startLab(window, options), host));
                 RemoteConnections connections =
                         new RemoteConnections(window, environment.properties(), environment.variables());
                 WindowNotifications notifications = new WindowNotifications(

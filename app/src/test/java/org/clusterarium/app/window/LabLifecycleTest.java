@@ -32,7 +32,8 @@ class LabLifecycleTest {
     @Test
     void aLabThatNobodyHasSeenYetCanStillBeCancelledAndStartedAgain() {
         LabOptions options = new LabOptions(3, 3, 0, 0, 5_000);
-        try (LabLifecycle lifecycle = new LabLifecycle(window, () -> LabSession.start("lab", options))) {
+        RunningLabs running = new RunningLabs(window);
+        try (LabLifecycle lifecycle = new LabLifecycle(window, running, () -> LabSession.start("lab", options))) {
             lifecycle.start();
             Eventually.isTrue("the page tells of the start", () -> shows(Page.Loading.class));
             Page.Loading loading = (Page.Loading) window.page().get();
@@ -44,6 +45,10 @@ class LabLifecycleTest {
             ((Page.Failure) window.page().get()).retry().run();
             Eventually.isTrue("the lab runs again", () -> lifecycle.lab().isPresent());
             Eventually.isTrue("the lab is shown", () -> shows(Page.Watching.class));
+
+            running.end(lifecycle.lab().orElseThrow().cluster());
+            Eventually.isTrue(
+                    "the user has ended the lab", () -> lifecycle.lab().isEmpty() && !shows(Page.Watching.class));
         }
     }
 }

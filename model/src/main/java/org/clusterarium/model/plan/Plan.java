@@ -179,6 +179,13 @@ public record Plan(
      */
     public record PlannedNode(NodeId id, NodeAddress address, String host) {}
 
+    /** The servers that join by this plan. Empty unless it adds a node. */
+    public List<PlannedNode> newcomers() {
+        return nodes.stream()
+                .filter(node -> kind == PlanKind.ADD_NODE && !madeFor.nodes().contains(node.id()))
+                .toList();
+    }
+
     /** Slots that change hands, with all their keys. */
     public record SlotMove(NodeId source, NodeId target, SlotSet slots) {
         /** @throws IllegalArgumentException without slots, or to the node that has them */

@@ -220,6 +220,10 @@ final class StoryBuilder {
     }
 
     private void tellVerdict(Failed event) {
+        if (!event.failed()) {
+            // the only sign that a node behind a cut is back: its process never stopped
+            absent.running(event.subject());
+        }
         StoryStepBuilder line = new StoryStepBuilder(
                         event.failed() ? StoryKind.FAIL_AGREED : StoryKind.FAIL_CLEARED, event)
                 .subject(event.subject())

@@ -211,6 +211,18 @@ class FailoverStoryTest {
     }
 
     @Test
+    void nodesBehindACutAreBackWhenTheirFailFlagIsCleared() {
+        long cut = KILL + 20_000_000;
+        timeline.append(new TraceEvent.FaultInjected(cut, new Fault.Partition(List.of("host02"))));
+        List.of(M2, R1).forEach(node -> timeline.append(new TraceEvent.Failed(cut + 6_000_000, node, M1, true, 2, 2)));
+        timeline.append(new TraceEvent.FaultInjected(cut + 8_000_000, new Fault.HealPartition()));
+        List.of(M2, R1).forEach(node -> timeline.append(new TraceEvent.Failed(cut + 9_000_000, node, M1, false, 0, 2)));
+
+        assertThat(story(cut + 8_500_000).steps()).extracting(StoryStep::kind).doesNotContain(ALL_RETURNED);
+        assertThat(story(Long.MAX_VALUE).steps()).extracting(StoryStep::kind).endsWith(ALL_RETURNED);
+    }
+
+    @Test
     void aSuspicionThatPassesIsTold() {
         long pause = KILL + 20_000_000;
         timeline.append(new TraceEvent.FaultInjected(pause, new Fault.PauseNode(R3)));

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.topology.HashSlot;
@@ -88,13 +87,12 @@ class WholeJobWindowTest {
     }
 
     private void dragSlotsInOneMovement() {
-        drag(window.still(() -> picture().placeOf(2_000).orElseThrow()), placeOf("C"));
+        WindowRobot.drag(window.still(() -> picture().placeOf(2_000).orElseThrow()), placeOf("C"));
         window.node("staged-count");
         await(
                 "the figures have arrived, which move the field",
                 () -> !window.window().staged().lookingAtKeys().get());
         window.type("staged-count", "300");
-        window.key(KeyCode.ENTER);
         window.awaitText("staged-summary", "300 slots");
         window.picture("job-planned");
         window.click("operation-full-speed");
@@ -107,13 +105,19 @@ class WholeJobWindowTest {
         window.click("slot-map-toggle");
         Function<Integer, Point2D> cell =
                 slot -> window.still(() -> window.part(SlotMapView.class).placeOf(slot));
-        drag(cell.apply(7_000), cell.apply(7_050));
+        WindowRobot.drag(cell.apply(7_000), cell.apply(7_050));
         SlotSet chosen = window.get(() -> window.window().selection().slots().get());
         assertThat(chosen.contains(7_025)).isTrue();
-        drag(cell.apply(7_025), placeOf("A"));
+        WindowRobot.drag(cell.apply(7_025), placeOf("A"));
         apply();
         awaitAgreement(6);
         assertThat(window.get(() -> actor("A").slots()).and(chosen)).isEqualTo(chosen);
+
+        WindowRobot.drag(cell.apply(15_000), placeOf("B"));
+        await(
+                "one drag from the map plans an even share",
+                () -> actor("B").note().text().contains("→"));
+        window.click("operation-discard");
         window.click("slot-map-toggle");
     }
 
@@ -123,6 +127,8 @@ class WholeJobWindowTest {
         window.click("wizard-next");
         window.click("add-node-role-master");
         window.click("wizard-next");
+        await("the plan's new master is drawn", () -> picture().scene().actors().size() == 7);
+        assertThat(window.get(() -> actor("D").note().text())).isEqualTo("0 → 4,096 slots");
         apply();
         awaitAgreement(7);
         assertThat(window.get(() -> actor("D").slots().size())).isEqualTo(HashSlot.COUNT / 4);
@@ -213,16 +219,6 @@ class WholeJobWindowTest {
 
     private Point2D placeOf(String name) {
         return window.still(() -> picture().placeOf(actor(name).id()).orElseThrow());
-    }
-
-    private void drag(Point2D from, Point2D to) {
-        // without a screen, JavaFX ends a drag at once if it recognises the drag in the first move
-        window.robot().moveTo(from).press(MouseButton.PRIMARY).moveBy(0, 1);
-        window.robot()
-                .moveTo(to, org.testfx.robot.Motion.DIRECT)
-                .moveBy(1, 0)
-                .moveBy(-1, 0)
-                .release(MouseButton.PRIMARY);
     }
 
     private void apply() {

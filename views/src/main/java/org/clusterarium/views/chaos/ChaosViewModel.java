@@ -127,8 +127,7 @@ public final class ChaosViewModel {
         boolean isCoarse =
                 moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
         long step = isCoarse ? COARSE_TICK_MICROS : TICK_MICROS;
-        // a line of the story that was clicked is exactly at the moment
-        long tick = moment.playing().get() ? now / step * step : now;
+        long tick = moment.isExact() ? now : now / step * step;
         if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || tellsTime(now))) {
             reportedTick = tick;
             reportedMicros = now;

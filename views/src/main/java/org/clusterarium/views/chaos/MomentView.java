@@ -41,8 +41,9 @@ public final class MomentView extends Label {
     public void refresh() {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
+        long tick = moment.isExact() ? 1 : TICK_MICROS;
         boolean isNew = snapshot != moment.snapshot().get()
-                || Math.floorDiv(now, TICK_MICROS) != Math.floorDiv(writtenAt, TICK_MICROS) && hasNews(timeline, now);
+                || Math.floorDiv(now, tick) != Math.floorDiv(writtenAt, tick) && hasNews(timeline, now);
         if (isNew) {
             snapshot = moment.snapshot().get();
             writtenAt = now;

@@ -89,6 +89,7 @@ public final class FleetView extends VBox {
         sign.getStyleClass().add("answer-sign");
         answer.setId("fleet-answer");
         VBox sentences = new VBox(answer, rest, incidents.sentences());
+        sentences.getStyleClass().add("fleet-sentences");
         HBox.setHgrow(sentences, Priority.ALWAYS);
         groups.setId("fleet-groups");
         Spoken.name(groups, words.text("group.all"));

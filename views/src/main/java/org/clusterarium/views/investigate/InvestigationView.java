@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -130,6 +131,11 @@ public final class InvestigationView extends StackPane {
         button.setAccessibleText(texts.get(id));
         Hint.explain(button, texts.get(id + ".help"));
         return button;
+    }
+
+    /** What the rows must hold; empty for all rows. */
+    public StringProperty filter() {
+        return filter.textProperty();
     }
 
     /** Called once per frame while the page is shown. */

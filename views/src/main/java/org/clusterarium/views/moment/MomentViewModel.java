@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -26,6 +28,7 @@ import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SimulationClock;
+import org.clusterarium.views.scene.SlowMotion;
 
 /**
  * The moment that the whole window shows. Live means that the moment follows the deployment's clock; otherwise it rests (paused) or
@@ -34,6 +37,9 @@ import org.clusterarium.model.watch.SimulationClock;
  * chosen, stands when it is paused, and while its past is looked at.
  */
 public final class MomentViewModel {
+    /** Among more nodes, elections overlap and their messages have no room for words. */
+    private static final int MAX_SLOWED_NODES = 20;
+
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyLongWrapper timeMicros = new ReadOnlyLongWrapper();
     private final ReadOnlyObjectWrapper<DeploymentSnapshot> snapshot =
@@ -43,6 +49,9 @@ public final class MomentViewModel {
     private final BooleanProperty unattended = new SimpleBooleanProperty();
     private final DoubleProperty speed = new SimpleDoubleProperty(1);
 
+    private final BooleanProperty slowsElections = new SimpleBooleanProperty();
+    private final ReadOnlyBooleanWrapper waiting = new ReadOnlyBooleanWrapper();
+    private long messageMicros;
     private Optional<ShardHistory> shards = Optional.empty();
 
     public MomentViewModel() {
@@ -73,6 +82,26 @@ public final class MomentViewModel {
     /** The moment shown, on the deployment's clock. Changes once per frame while playing. */
     public ReadOnlyLongProperty timeMicros() {
         return timeMicros.getReadOnlyProperty();
+    }
+
+    /** Whether the moment waits for the messages of an election, as {@link SlowMotion} says. The present of real servers never waits. */
+    public BooleanProperty slowsElections() {
+        return slowsElections;
+    }
+
+    /** Whether the moment is behind the messages of an election now. */
+    public ReadOnlyBooleanProperty waiting() {
+        return waiting.getReadOnlyProperty();
+    }
+
+    /** Whether a millisecond matters: time stands, or waits for an election. Otherwise a text may be a tenth of a second old. */
+    public boolean isExact() {
+        return !playing.get() || waiting.get();
+    }
+
+    /** The time of the messages with words, on the deployment's clock. It is the moment, or a few seconds later in an election. */
+    public long messageMicros() {
+        return messageMicros;
     }
 
     /** The snapshot in force at the moment. */
@@ -229,6 +258,11 @@ public final class MomentViewModel {
                         Math.max(current.timeline().startMicros(), Math.min(micros, current.nowMicros()))));
     }
 
+    /** Shows a moment of a replay whose time the caller keeps. Unlike {@link #showAt}, it waits for the messages of an election. */
+    public void playAt(long micros) {
+        timeline().ifPresent(timeline -> pass(timeline, micros));
+    }
+
     /** Shows a moment of the past and rests there; moments outside the recording are moved to its ends. */
     public void seek(long micros) {
         clock().ifPresent(time -> time.run(0));
@@ -274,7 +308,7 @@ public final class MomentViewModel {
         deployment.get().ifPresent(current -> {
             if (live.get()) {
                 current.clock().ifPresent(time -> playing.set(time.speed() > 0));
-                show(current.timeline(), current.nowMicros());
+                pass(current.timeline(), current.nowMicros());
             } else if (playing.get()) {
                 advance(current, elapsedWallMicros);
             }
@@ -282,9 +316,9 @@ public final class MomentViewModel {
     }
 
     private void advance(Deployment current, long elapsedWallMicros) {
-        double next = timeMicros.get() + elapsedWallMicros * speed.get();
+        double next = messageMicros + elapsedWallMicros * speed.get();
         if (next < current.nowMicros()) {
-            show(current.timeline(), Math.round(next));
+            pass(current.timeline(), Math.round(next));
         } else if (current.clock().isPresent()) {
             follow(speed.get());
         } else if (isRecording()) {
@@ -294,7 +328,29 @@ public final class MomentViewModel {
         }
     }
 
+    /** Time has gone on by itself. A simulation that is paused in an election keeps its picture. */
+    private void pass(Timeline timeline, long micros) {
+        boolean goesOn = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
+        if (goesOn && isSlowed()) {
+            show(timeline, SlowMotion.moment(timeline, micros), micros);
+        } else {
+            show(timeline, micros, micros);
+        }
+    }
+
+    private boolean isSlowed() {
+        return slowsElections.get()
+                && snapshot.get().nodes().size() <= MAX_SLOWED_NODES
+                && !(live.get() && deployment.get().flatMap(Deployment::remote).isPresent());
+    }
+
     private void show(Timeline timeline, long micros) {
+        show(timeline, micros, isSlowed() ? SlowMotion.messageTime(timeline, micros) : micros);
+    }
+
+    private void show(Timeline timeline, long micros, long ofMessages) {
+        messageMicros = ofMessages;
+        waiting.set(ofMessages > micros);
         snapshot.set(timeline.snapshotAt(micros));
         timeMicros.set(micros);
     }

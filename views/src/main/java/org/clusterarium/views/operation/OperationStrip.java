@@ -32,6 +32,7 @@ public final class OperationStrip extends VBox {
     private final OperationsViewModel model;
     private final BooleanProperty folded = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper filling = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper operating = new ReadOnlyBooleanWrapper();
     private final UnfinishedBar left;
     private final RunningView running;
     private final StagedView staged;
@@ -57,7 +58,10 @@ public final class OperationStrip extends VBox {
         subscription = Subscription.combine(
                 folded.subscribe((before, after) -> arrange()),
                 // a new plan shows its details
-                plan.staged().map(Optional::isPresent).subscribe(isStaged -> folded.set(false)),
+                plan.staged().map(Optional::isPresent).subscribe(isStaged -> {
+                    arrange();
+                    folded.set(folded.get() && operating.get());
+                }),
                 Changes.follow(
                         this::arrange,
                         model.left().left(),
@@ -87,6 +91,11 @@ public final class OperationStrip extends VBox {
     /** Whether it shows a plan with its details, which needs the whole column. */
     public ReadOnlyBooleanProperty filling() {
         return filling.getReadOnlyProperty();
+    }
+
+    /** Whether it shows an operation, under way or ended, and no plan. */
+    public ReadOnlyBooleanProperty operating() {
+        return operating.getReadOnlyProperty();
     }
 
     /** Called once per frame. */
@@ -130,6 +139,7 @@ public final class OperationStrip extends VBox {
             getChildren().setAll(parts);
         }
         needed.set(!parts.isEmpty());
+        operating.set(isRunning && !isNext);
         filling.set(isNext && !folded.get());
     }
 

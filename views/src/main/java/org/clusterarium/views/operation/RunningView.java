@@ -70,11 +70,11 @@ final class RunningView extends VBox {
         subscription = Subscription.combine(
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
-                model.shown().map(any -> hasEndedWell()).subscribe(this::arrange),
+                model.shown().map(any -> hasEndedWell()).subscribe(hasEnded -> arrange()),
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
-    /** Whether its steps leave their room to the next plan. */
+    /** Whether all but its title and buttons leave their room to the next plan. */
     void setBrief(boolean brief) {
         if (isBrief != brief) {
             isBrief = brief;
@@ -91,10 +91,9 @@ final class RunningView extends VBox {
 
     private void arrange() {
         getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
-        if (!folded.get() || !hasEndedWell()) {
-            getChildren().addAll(bar, figures, notes);
+        if (!isBrief && !(folded.get() && hasEndedWell())) {
+            getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);
         }
-        getChildren().addAll(isBrief || folded.get() ? List.of(StripContext.filler()) : List.of(scroll, pace));
         getChildren().add(buttons);
     }
 

@@ -3,12 +3,10 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextField;
-import javafx.scene.control.TextFormatter;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -19,11 +17,11 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.preview.PlanPreview.MovePreview;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.plan.PlanStory;
 
@@ -33,17 +31,18 @@ final class StagedBody {
     private static final int MOST_LINES = 120;
 
     private final StripContext context;
-    private final Map<SlotMove, TextField> counts;
+    private final Map<List<NodeId>, SlotCountField> counts;
     private final OperationWords words;
     private final Region steps;
     private final Region nodes;
     private final Region risks;
 
-    /** @param counts the number field of each move. It outlives this body, so that a late figure does not erase what the user is typing */
-    StagedBody(StripContext context, StagedPlan plan, Map<SlotMove, TextField> counts) {
+    /** @param counts the number field of each source and target. It outlives this body, so that a late figure does not erase what the user is typing */
+    StagedBody(StripContext context, StagedPlan plan, Map<List<NodeId>, SlotCountField> counts) {
         this.context = context;
         this.counts = counts;
-        counts.keySet().retainAll(Set.copyOf(plan.plan().moves()));
+        counts.keySet()
+                .retainAll(plan.plan().moves().stream().map(StagedBody::ends).collect(Collectors.toSet()));
         words = context.words(plan.plan());
         PlanPreviewView preview = new PlanPreviewView(context.messages().locale());
         PlanStory story = context.teller().tell(plan.plan(), plan.preview());
@@ -113,36 +112,22 @@ final class StagedBody {
         HBox line = Parts.row(
                 "operation-line", slots, Parts.paragraph(figures.isEmpty() ? "" : "· " + String.join(" · ", figures)));
         if (plan.draft().isPresent()) {
-            line.getChildren().add(1, counts.computeIfAbsent(move.move(), this::number));
+            line.getChildren().add(1, number(move.move()));
         }
         return line;
     }
 
-    private TextField number(SlotMove move) {
-        String now = Integer.toString(move.slots().size());
-        TextField field = new TextField(now);
-        field.setId("staged-count");
-        field.getStyleClass().add("compact");
-        field.setPrefColumnCount(4);
-        field.setMinWidth(Region.USE_PREF_SIZE);
-        field.setTextFormatter(
-                new TextFormatter<String>(edit -> edit.getControlNewText().matches("[0-9]{0,5}") ? edit : null));
-        Spoken.name(field, words.get("staged.count"));
-        Runnable commit = () -> {
-            int count = field.getText().isEmpty() ? 0 : Integer.parseInt(field.getText());
-            // the plan that comes of it has a field of its own
-            field.setText(now);
-            if (count > 0 && count != move.slots().size()) {
-                context.model().staged().resize(move, count);
-            }
-        };
-        field.setOnAction(event -> commit.run());
-        field.focusedProperty().subscribe((before, isFocused) -> {
-            if (!isFocused && field.getScene() != null) {
-                commit.run();
-            }
-        });
+    private SlotCountField number(SlotMove move) {
+        SlotCountField field = counts.computeIfAbsent(
+                ends(move),
+                any -> new SlotCountField(
+                        words.get("staged.count"), context.model().staged()));
+        field.show(move);
         return field;
+    }
+
+    private static List<NodeId> ends(SlotMove move) {
+        return List.of(move.source(), move.target());
     }
 
     /** Below the nodes, whose names may leave no room beside them. */

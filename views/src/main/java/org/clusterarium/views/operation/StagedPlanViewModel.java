@@ -14,6 +14,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
@@ -185,6 +186,10 @@ public final class StagedPlanViewModel {
         return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
+    boolean has(SlotMove move) {
+        return staged.get().filter(plan -> plan.plan().moves().contains(move)).isPresent();
+    }
+
     /** Lets a move have so many slots, as far as its source has them. */
     void resize(SlotMove move, int count) {
         SlotSet slots = shares().resized(move, count);
@@ -208,14 +213,27 @@ public final class StagedPlanViewModel {
         change(draft -> draft.withoutReplica(node));
     }
 
-    /** Stages nothing any more, and stops looking. */
+    /** Stages nothing any more, and stops looking. A lab ends the node that the plan would have added, and then there is no way back to the plan. */
     public void clear() {
         stopLooking();
         stopLookingAtKeys();
         problem.set(Optional.empty());
-        if (staged.get().isPresent()) {
+        staged.get().ifPresent(discarded -> {
             remember();
+            moment.deployment().get().flatMap(Deployment::lab).ifPresent(lab -> endNewcomers(discarded.plan(), lab));
             staged.set(Optional.empty());
+        });
+    }
+
+    private void endNewcomers(Plan plan, Lab lab) {
+        for (Plan.PlannedNode node : plan.newcomers()) {
+            boolean isIdle = moment.snapshot().get().topology().node(node.id()).isEmpty()
+                    && lab.nodes().stream().anyMatch(own -> own.address().equals(node.address()));
+            if (isIdle) {
+                lab.removeNode(node.address());
+                history.clear();
+                undoable.set(false);
+            }
         }
     }
 

@@ -11,7 +11,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -19,9 +18,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
@@ -39,7 +38,7 @@ final class StagedView extends VBox {
     private Label looked = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
     private final Subscription subscription;
-    private final Map<SlotMove, TextField> counts = new HashMap<>();
+    private final Map<List<NodeId>, SlotCountField> counts = new HashMap<>();
     private final BooleanProperty folded;
 
     StagedView(StripContext context, BooleanProperty folded) {
@@ -91,7 +90,7 @@ final class StagedView extends VBox {
             // the way to operate goes away when it is pressed: above the last row, it moves nothing under the pointer
             parts.addAll(List.of(operate, buttons(plan.get())));
             getChildren().setAll(parts);
-            if (getScene() != null && counts.containsValue(getScene().getFocusOwner())) {
+            if (getScene() != null && getScene().getFocusOwner() instanceof SlotCountField) {
                 // the field keeps the focus only if it is in the scene before the next pulse
                 applyCss();
             }

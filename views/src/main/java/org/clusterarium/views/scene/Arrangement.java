@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeAddress;
@@ -87,6 +89,12 @@ final class Arrangement {
         List<Actor> sentinels = actors.values().stream()
                 .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
                 .toList();
+        Set<NodeId> placed = moment.snapshot().hosts().stream()
+                .flatMap(host -> host.nodes().stream())
+                .collect(Collectors.toSet());
+        List<Actor> newcomers = actors.values().stream()
+                .filter(actor -> actor.kind() != Actor.Kind.SENTINEL && !placed.contains(actor.id()))
+                .toList();
         List<Column> hosts = new ArrayList<>();
         for (HostStatus host : moment.snapshot().hosts()) {
             hosts.add(new Column(
@@ -95,7 +103,12 @@ final class Arrangement {
                             .filter(one -> host.has(one.address()))
                             .map(Actor::id)
                             .toList(),
-                    host.nodes().stream()
+                    Stream.concat(
+                                    host.nodes().stream(),
+                                    newcomers.stream()
+                                            .filter(one -> host.has(one.address()))
+                                            .map(Actor::id))
+                            .distinct()
                             .flatMap(id -> Stream.ofNullable(actors.get(id)))
                             .sorted(order)
                             .map(Actor::id)

@@ -2,6 +2,7 @@ package org.clusterarium.views.scene;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -15,7 +16,7 @@ import org.clusterarium.model.watch.SlotReadings;
  * @param slots chosen to be moved
  * @param slot the one slot that is selected, or -1
  * @param zoomed the slots that fill the width of the bar
- * @param planned moves of the plan that waits for Apply
+ * @param plan the one that waits for Apply
  * @param byHost whether 13 to 60 nodes are grouped by host instead of by shard
  * @param heat what the slots hold, if the user has asked for it
  * @param reducesMotion whether ribbons jump instead of swinging
@@ -27,7 +28,7 @@ public record Focus(
         SlotSet slots,
         int slot,
         SlotRange zoomed,
-        List<SlotMove> planned,
+        Optional<Plan> plan,
         boolean byHost,
         Optional<SlotReadings> heat,
         boolean reducesMotion) {
@@ -43,10 +44,14 @@ public record Focus(
             SlotSet.EMPTY,
             -1,
             ALL_SLOTS,
-            List.of(),
+            Optional.empty(),
             false,
             Optional.empty(),
             false);
+
+    List<SlotMove> planned() {
+        return plan.map(Plan::moves).orElse(List.of());
+    }
 
     Optional<NodeId> pointed() {
         return hovered.or(() -> selected);

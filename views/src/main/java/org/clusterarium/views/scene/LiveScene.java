@@ -52,6 +52,7 @@ public final class LiveScene {
         Stream.concat(servers.all().stream(), new SentinelActors(moment, events, words).all().stream())
                 .forEach(actor -> actors.put(actor.id(), actor));
 
+        focus.plan().map(servers::newcomers).orElse(List.of()).forEach(actor -> actors.putIfAbsent(actor.id(), actor));
         bounds = new Box(
                 MARGIN,
                 MARGIN,
@@ -181,9 +182,20 @@ public final class LiveScene {
         return Optional.ofNullable(actors.get(id));
     }
 
-    /** The replica that stands for election, or has just won one. Among many nodes, its messages are those worth showing. */
+    /**
+     * Among many nodes, the one whose messages are worth showing: the replica that stands for election or has just won one. Without an election it is the first
+     * node that runs. Cells are too small for messages that tell nothing.
+     */
     public Optional<NodeId> protagonist() {
-        return actors.keySet().stream().filter(events::isElecting).findFirst();
+        return actors.keySet().stream()
+                .filter(events::isElecting)
+                .findFirst()
+                .or(() -> layout.spots().stream()
+                        .filter(spot -> layout.grouping() != Layout.Grouping.CELLS)
+                        .flatMap(spot -> actor(spot.id()).stream())
+                        .filter(actor -> !actor.isDown())
+                        .map(Actor::id)
+                        .findFirst());
     }
 
     /** Whether some hosts are cut off from the others. */

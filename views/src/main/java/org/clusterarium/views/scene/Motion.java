@@ -2,7 +2,6 @@ package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ public final class Motion {
     /** Each has a trail in the overlay. More of them would hide the picture. */
     private static final int MAX_WORDED = 12;
 
-    private static final int PILL_STEPS = 20;
+    private static final int PILL_STEPS = 200;
     private static final int TIMER_STEPS = 120;
     private static final int KEYS_ON_RIBBON = 6;
     private static final int MAX_FLOWING_MOVES = 8;
@@ -197,23 +196,35 @@ public final class Motion {
                         message.about().map(words::name).orElse(""));
     }
 
-    /** Words travel only where they leave both ends of their way free, and cover no other words that travel. */
+    /** Words travel only where they leave both ends of their way free, and cover no other words that travel. They skip labels if their way has room. */
     private Optional<Box> pillOn(Curve lane, Particle message, String text) {
         List<Box> ends = Stream.of(message.from(), message.to())
                 .flatMap(id -> scene.layout().spot(id).stream())
                 .map(spot -> Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius()))
                 .toList();
-        DoubleSummaryStatistics free = IntStream.rangeClosed(0, PILL_STEPS)
+        List<Box> written = Stream.concat(ends.stream(), scene.labels().stream().map(Figure.Words::box))
+                .toList();
+        double width = Math.ceil(scene.words().width(text, Face.BOLD)) + 2 * PILL_PADDING;
+        double[] free = freeSteps(lane, width, written);
+        free = free.length > 0 ? free : freeSteps(lane, width, ends);
+        double t = free.length == 0 ? 0.5 : free[(int) Math.round((free.length - 1) * message.progress())];
+        return pills.free(List.of(pillAt(lane, t, width)));
+    }
+
+    private double[] freeSteps(Curve lane, double width, List<Box> taken) {
+        return IntStream.rangeClosed(0, PILL_STEPS)
                 .mapToDouble(step -> step / (double) PILL_STEPS)
-                .filter(t -> ends.stream().allMatch(end -> end.overlap(pillAt(lane.xAt(t), lane.yAt(t), text)) == 0))
-                .summaryStatistics();
-        double t = free.getCount() == 0 ? 0.5 : free.getMin() + (free.getMax() - free.getMin()) * message.progress();
-        return pills.free(List.of(pillAt(lane.xAt(t), lane.yAt(t), text)));
+                .filter(t -> {
+                    Box pill = pillAt(lane, t, width);
+                    return taken.stream().allMatch(box -> box.overlap(pill) == 0);
+                })
+                .toArray();
     }
 
     /** Words stay inside the picture. */
-    private Box pillAt(double x, double y, String text) {
-        double width = Math.ceil(scene.words().width(text, Face.BOLD)) + 2 * PILL_PADDING;
+    private Box pillAt(Curve lane, double t, double width) {
+        double x = lane.xAt(t);
+        double y = lane.yAt(t);
         Box bounds = scene.bounds();
         return Box.around(
                 Math.max(bounds.left() + width / 2, Math.min(x, bounds.right() - width / 2)),

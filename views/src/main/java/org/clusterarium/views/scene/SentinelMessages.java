@@ -35,34 +35,49 @@ public final class SentinelMessages {
     private static final long ANSWERED_MILLIS = 1_500;
 
     private final SentinelReports reports;
-    private final long nowMicros;
+    private final long messageMicros;
     private final List<Particle> particles = new ArrayList<>();
+    private final List<SlowMotion.Turn> turns = new ArrayList<>();
     private final Map<NodeId, NodeId> promoted = new HashMap<>();
     private final Set<NodeId> holdingDown = new LinkedHashSet<>();
     private MessageKind turn = MessageKind.PING;
     private long turnMicros = Long.MIN_VALUE / 2;
 
-    private SentinelMessages(SentinelReports reports, long nowMicros) {
+    private SentinelMessages(SentinelReports reports, long messageMicros) {
         this.reports = reports;
-        this.nowMicros = nowMicros;
+        this.messageMicros = messageMicros;
     }
 
-    /** Those on their way at a time of the deployment's clock, in microseconds. */
-    public static List<Particle> at(Timeline timeline, long nowMicros) {
+    private static SentinelMessages ofEvents(Timeline timeline, long nowMicros) {
         SentinelMessages messages =
                 new SentinelMessages(timeline.snapshotAt(nowMicros).sentinels(), nowMicros);
-        if (messages.reports.isEmpty()) {
-            return List.of();
-        }
-        for (TraceEvent event : timeline.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1)) {
-            if (event instanceof SentinelSaid said) {
-                messages.read(said);
+        if (!messages.reports.isEmpty()) {
+            for (TraceEvent event : timeline.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1)) {
+                if (event instanceof SentinelSaid said) {
+                    messages.read(said);
+                }
             }
         }
+        return messages;
+    }
+
+    /** The turns of the messages with words that were sent shortly before a time. */
+    static List<SlowMotion.Turn> turns(Timeline timeline, long nowMicros) {
+        return ofEvents(timeline, nowMicros).turns;
+    }
+
+    /**
+     * Those on their way. Times are microseconds of the deployment's clock.
+     *
+     * @param nowMicros the time of pings and their answers
+     * @param messageMicros the time of the messages with words; see {@link SlowMotion}
+     */
+    public static List<Particle> at(Timeline timeline, long nowMicros, long messageMicros) {
+        SentinelMessages messages = ofEvents(timeline, messageMicros);
         long second = Math.floorDiv(nowMicros, SECOND) * SECOND;
         for (long from = second - 2 * SECOND; from <= second; from += SECOND) {
             for (SentinelReport sentinel : timeline.snapshotAt(from).sentinels().all()) {
-                messages.ping(sentinel, from);
+                messages.ping(sentinel, from, nowMicros);
             }
         }
         return messages.particles;
@@ -122,14 +137,15 @@ public final class SentinelMessages {
             turn = kind;
         }
         long start = kind == turn ? Math.max(turnMicros, said.timeMicros()) : said.timeMicros();
-        double progress = (nowMicros - start) / (double) FLIGHT_MICROS;
+        turns.add(new SlowMotion.Turn(said.timeMicros(), start, start + FLIGHT_MICROS));
+        double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {
             particles.add(new Particle(kind, from, to, start, progress, 0, true, about, Optional.empty()));
         }
     }
 
     /** One exchange a second with each server, at the part of the second at which the last answer came. */
-    private void ping(SentinelReport sentinel, long second) {
+    private void ping(SentinelReport sentinel, long second, long nowMicros) {
         List<InstanceReport> servers = new ArrayList<>();
         for (MasterReport master : sentinel.answers() ? sentinel.masters() : List.<MasterReport>of()) {
             servers.add(master.instance());

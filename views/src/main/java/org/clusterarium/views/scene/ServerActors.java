@@ -11,7 +11,9 @@ import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -21,6 +23,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
 
@@ -62,6 +65,35 @@ final class ServerActors {
         return rivals.shown(snapshot.topology()).nodes().stream()
                 .map(this::actor)
                 .toList();
+    }
+
+    /** The servers that a plan adds on known hosts, in the role that they will have. */
+    List<Actor> newcomers(Plan plan) {
+        return plan.newcomers().stream()
+                .filter(node -> snapshot.hostAt(node.address()).isPresent())
+                .map(node -> newcomer(node, plan))
+                .toList();
+    }
+
+    private Actor newcomer(Plan.PlannedNode node, Plan plan) {
+        boolean follows = plan.steps().stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Replicate it && it.node().equals(node.id()));
+        int slots = plannedGain.getOrDefault(node.id(), 0);
+        return new Actor(
+                node.id(),
+                words.names()
+                        .with(Map.of(node.id(), node.address()))
+                        .after(plan)
+                        .of(node.id()),
+                node.address(),
+                follows ? Actor.Kind.REPLICA : Actor.Kind.MASTER,
+                -1,
+                false,
+                SlotSet.EMPTY,
+                words.phrase(Token.TEXT, "role.new"),
+                slots > 0 ? words.phrase(Token.TEXT, "note.planned", 0, slots) : words.phrase(Token.MUTED, "note.new"),
+                Optional.empty());
     }
 
     private Actor actor(ClusterNode node) {

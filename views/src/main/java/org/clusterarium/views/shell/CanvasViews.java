@@ -38,11 +38,7 @@ final class CanvasViews {
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
-        model.setPlanned(() -> window.staged()
-                .staged()
-                .get()
-                .map(staged -> staged.plan().moves())
-                .orElse(List.of()));
+        model.setPlanned(() -> window.staged().staged().get().map(StagedPlan::plan));
         model.setChecks(window.health()::findings, window.health()::nodeTimeoutMillis);
         topology = new TopologyView(model, language);
 

@@ -111,6 +111,7 @@ final class DeploymentPages {
                 of.language(),
                 id,
                 of.window().saveTable()::get);
+        view.filter().bindBidirectional(of.window().navigation().filter(id));
         return new Content(view, view::pulse, view::dispose);
     }
 

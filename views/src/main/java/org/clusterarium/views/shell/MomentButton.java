@@ -61,8 +61,8 @@ final class MomentButton extends Button {
     }
 
     private void name(Pills pills) {
-        boolean isPresent = pills.moment() == MomentKind.LIVE || pills.moment() == MomentKind.SILENT;
-        String speed = isPresent || pills.replaySpeed() == 1 ? "" : " " + SpeedText.of(pills.replaySpeed());
+        boolean hasSpeed = pills.moment() == MomentKind.REPLAY || pills.moment() == MomentKind.PAUSED;
+        String speed = !hasSpeed || pills.replaySpeed() == 1 ? "" : " " + SpeedText.of(pills.replaySpeed());
         Instant time = Instant.ofEpochMilli(
                 TimeUnit.MICROSECONDS.toMillis(moment.timeMicros().get()));
         setText(texts.get(key(pills)) + speed + "  " + (moment.isPast() ? dayAndClock : clock).format(time));
@@ -77,6 +77,7 @@ final class MomentButton extends Button {
                 switch (pills.moment()) {
                     case LIVE -> "mdi2r-record";
                     case SILENT -> "mdi2l-lan-disconnect";
+                    case SLOWED -> "mdi2m-motion-play-outline";
                     case REPLAY -> "mdi2h-history";
                     case PAUSED -> "mdi2p-pause";
                 }));
@@ -84,7 +85,7 @@ final class MomentButton extends Button {
                 this,
                 switch (pills.moment()) {
                     case LIVE, SILENT -> Tone.MUTED;
-                    case REPLAY, PAUSED -> Tone.INFO;
+                    case SLOWED, REPLAY, PAUSED -> Tone.INFO;
                 });
     }
 

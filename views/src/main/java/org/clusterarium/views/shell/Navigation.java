@@ -9,6 +9,8 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.views.control.Changes;
@@ -26,6 +28,7 @@ final class Navigation {
     private final BooleanProperty slotMap = new SimpleBooleanProperty();
     private final BooleanProperty tables = new SimpleBooleanProperty();
     private final BooleanProperty console = new SimpleBooleanProperty();
+    private final Map<String, StringProperty> filters = new HashMap<>();
 
     Navigation(MomentViewModel moment) {
         moment.snapshot()
@@ -93,6 +96,17 @@ final class Navigation {
                 .filter(page -> page.id().equals(name))
                 .findFirst()
                 .ifPresent(this::show);
+    }
+
+    /** Shows a page with a table, and only those rows that hold a text. */
+    void show(String id, String rows) {
+        filter(id).set(rows);
+        show(id);
+    }
+
+    /** What the rows of a page's table must hold; empty for all rows. */
+    StringProperty filter(String id) {
+        return filters.computeIfAbsent(id, page -> new SimpleStringProperty(""));
     }
 
     private void show(DeploymentPage page) {

@@ -2,17 +2,19 @@ package org.clusterarium.views.shell;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.chaos.FaultItems;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.NodeMenuItems;
 
-/** The context menus of nodes and hosts: faults, moves of slots, and wizards. They are made anew each time. */
-record PictureMenus(FaultItems faults, NodeMenuItems moves, WizardDialogs wizards) {
+/** The context menus of nodes and hosts: faults, moves of slots, wizards, and pages about a node. They are made anew each time. */
+record PictureMenus(
+        FaultItems faults, NodeMenuItems moves, WizardDialogs wizards, Function<NodeId, List<MenuItem>> pages) {
     Optional<ContextMenu> ofNode(NodeId node) {
-        return menu(List.of(faults.ofNode(node), moves.ofNode(node), wizards.aboutNode(node)));
+        return menu(List.of(faults.ofNode(node), moves.ofNode(node), wizards.aboutNode(node), pages.apply(node)));
     }
 
     Optional<ContextMenu> ofHost(String host) {
@@ -20,13 +22,6 @@ record PictureMenus(FaultItems faults, NodeMenuItems moves, WizardDialogs wizard
     }
 
     private static Optional<ContextMenu> menu(List<List<MenuItem>> groups) {
-        ContextMenu menu = new ContextMenu();
-        for (List<MenuItem> group : groups) {
-            if (!menu.getItems().isEmpty() && !group.isEmpty()) {
-                menu.getItems().add(new SeparatorMenuItem());
-            }
-            menu.getItems().addAll(group);
-        }
-        return Optional.of(menu);
+        return Optional.of(new ContextMenu(Parts.separated(groups).toArray(MenuItem[]::new)));
     }
 }

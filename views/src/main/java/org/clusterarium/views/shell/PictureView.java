@@ -1,9 +1,12 @@
 package org.clusterarium.views.shell;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -12,6 +15,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.control.FrameView;
@@ -58,7 +62,10 @@ final class PictureView extends StackPane {
         DragViewModel drag = window.operations().drag();
         NodeMenuItems moves = new NodeMenuItems(
                 drag, window.moment(), window.selection(), of.texts(OperationStrip.class, "Operation"));
-        views.enableMoves(drag, new PictureMenus(new FaultItems(of.lab(), of.language()), moves, wizards));
+        views.enableMoves(
+                drag,
+                new PictureMenus(
+                        new FaultItems(of.lab(), of.language()), moves, wizards, node -> pagesAbout(node, texts)));
         topology = views.topology();
         topology.setLab(of.lab());
         topology.setOnAddNode(wizards::addNode);
@@ -90,6 +97,22 @@ final class PictureView extends StackPane {
                 window.presenting().subscribe(this::arrange),
                 window.moment().snapshot().map(now -> now.topology().shape()).subscribe(shape -> arrange()),
                 window.compared().subscribe(this::compare));
+    }
+
+    private List<MenuItem> pagesAbout(NodeId id, Messages texts) {
+        List<MenuItem> items = new ArrayList<>();
+        window.moment().snapshot().get().topology().node(id).ifPresent(node -> {
+            for (DeploymentPage page : navigation.pages(Place.PERFORMANCE)) {
+                if (List.of("slowlog", "clients").contains(page.id())) {
+                    MenuItem item = new MenuItem(texts.get("tab." + page.id()));
+                    item.setId("show-" + page.id());
+                    item.setOnAction(
+                            event -> navigation.show(page.id(), node.address().hostAndPort()));
+                    items.add(item);
+                }
+            }
+        });
+        return items;
     }
 
     private Button turn(String to, String icon, Messages texts) {

@@ -26,6 +26,9 @@ final class SideColumn extends VBox {
     /** Of the height: the story stays in sight while an operation runs. */
     private static final double STRIP_SHARE = 0.45;
 
+    /** A lower column has room for either the chaos panel or the steps of an operation; in em. */
+    private static final double MIN_HEIGHT_FOR_BOTH = 52;
+
     private final WindowViewModel window;
     private final Navigation navigation;
     private final SectionsView pages;
@@ -70,7 +73,26 @@ final class SideColumn extends VBox {
                         window.presenting(),
                         window.lesson().isBeside(),
                         heightProperty(),
-                        lessonColumn.heightProperty()));
+                        lessonColumn.heightProperty()))
+                .and(Changes.follow(this::foldSteps, strip.operating(), navigation.chaos()))
+                .and(strip.folded().subscribe((before, isFolded) -> {
+                    if (!isFolded && isCrowded()) {
+                        navigation.chaos().set(false);
+                    }
+                }));
+    }
+
+    private boolean isCrowded() {
+        return strip.operating().get()
+                && navigation.isShown("chaos")
+                && navigation.chaos().get()
+                && getHeight() < MIN_HEIGHT_FOR_BOTH * window.em();
+    }
+
+    private void foldSteps() {
+        if (isCrowded()) {
+            strip.folded().set(true);
+        }
     }
 
     private void arrange() {

@@ -24,6 +24,7 @@ final class StartPicture extends VBox {
         this.window = window;
         TopologyViewModel model = new TopologyViewModel(moment, new SelectionViewModel());
         model.reduceMotion().bind(window.reduceMotion());
+        moment.slowsElections().bind(window.moment().slowsElections());
         picture = new TopologyView(model, texts.locale());
         picture.setPresented(true);
         picture.setMouseTransparent(true);
@@ -51,7 +52,7 @@ final class StartPicture extends VBox {
 
     void draw() {
         moment.timeline().ifPresent(past -> {
-            moment.showAt(past.startMicros() + playedMicros % Math.max(1, past.endMicros() - past.startMicros()));
+            moment.playAt(past.startMicros() + playedMicros % Math.max(1, past.endMicros() - past.startMicros()));
             picture.renderFrame();
             sentence.refresh();
         });

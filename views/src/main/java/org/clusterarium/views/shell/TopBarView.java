@@ -29,7 +29,6 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.Standing;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
@@ -254,22 +253,30 @@ final class TopBarView extends HBox {
                 // a pill says that it is simulated
                 .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown, messages))
                 .orElse(messages.get("picker.none")));
-        picker.getItems().setAll(window.deployments().stream().map(this::item).toList());
-        window.connections().get().ifPresent(this::addConnections);
+        List<List<MenuItem>> groups = new ArrayList<>();
+        groups.add(window.deployments().stream().map(this::item).toList());
+        window.connections()
+                .get()
+                .ifPresent(known -> groups.addAll(List.of(toServers(known), toLabs(), toFiles(), toManage(known))));
+        picker.getItems().setAll(Parts.separated(groups));
         picker.setDisable(picker.getItems().isEmpty());
     }
 
-    private void addConnections(Connections connections) {
+    private List<ConnectionSettings> closed(Connections connections) {
         List<String> open = window.deployments().stream()
                 .filter(deployment -> deployment.remote().isPresent())
                 .map(Deployment::name)
                 .toList();
-        List<ConnectionSettings> closed = connections.saved().stream()
+        return connections.saved().stream()
                 .filter(saved -> !open.contains(saved.name()))
                 .toList();
+    }
+
+    private List<MenuItem> toServers(Connections connections) {
         List<MenuItem> items = new ArrayList<>();
-        closed.forEach(saved -> items.add(
-                item(messages.get("picker.connect", saved.name(), labelOf(saved)), () -> dialogs.openSaved(saved))));
+        closed(connections)
+                .forEach(saved -> items.add(item(
+                        messages.get("picker.connect", saved.name(), labelOf(saved)), () -> dialogs.openSaved(saved))));
         items.add(item(messages.get("picker.new"), dialogs::openNew));
         items.add(item(messages.get("picker.create"), dialogs::openToCreate));
         window.fleet()
@@ -277,23 +284,35 @@ final class TopBarView extends HBox {
                 .get()
                 .ifPresent(any ->
                         items.add(item(messages.get("action.migrate"), () -> window.show(new Page.Migration()))));
+        return items;
+    }
+
+    private List<MenuItem> toLabs() {
+        List<MenuItem> items = new ArrayList<>();
         if (window.labs().get().isPresent()) {
             items.add(item(messages.get("action.newLab"), dialogs::openNewLab));
-            items.add(item(
-                    messages.get("action.simulate"),
-                    () -> window.start(NewLab.Kind.CLUSTER.usual().simulated())));
+        }
+        if (window.simulations().get().isPresent() && current().isPresent()) {
+            items.add(item(messages.get("action.copyIntoSimulation"), window.simulating()::copy));
         }
         submenu("lessons", new LessonMenu(window, messages).items(), item -> item)
                 .ifPresent(items::add);
+        return items;
+    }
+
+    private List<MenuItem> toFiles() {
+        List<MenuItem> items = new ArrayList<>();
         window.files(FileAction.OPEN_RECORDING)
                 .get()
                 .ifPresent(choose -> items.add(item(messages.get("action.openRecording"), choose)));
         window.files(FileAction.OPEN_LOGS)
                 .get()
                 .ifPresent(choose -> items.add(item(messages.get("action.openLogs"), choose)));
-        if (window.simulations().get().isPresent() && current().isPresent()) {
-            items.add(item(messages.get("action.copyIntoSimulation"), window.simulating()::copy));
-        }
+        return items;
+    }
+
+    private List<MenuItem> toManage(Connections connections) {
+        List<MenuItem> items = new ArrayList<>();
         window.endable().ifPresent(lab -> items.add(item(messages.get("picker.end", lab.name()), window::endLab)));
         dialogs.current()
                 .ifPresent(connection -> items.add(item(
@@ -304,16 +323,13 @@ final class TopBarView extends HBox {
                 .ifPresent(items::add);
         submenu(
                         "forget",
-                        closed,
+                        closed(connections),
                         saved -> item(saved.name(), () -> {
                             connections.forget(saved.name());
                             updatePicker();
                         }))
                 .ifPresent(items::add);
-        if (!picker.getItems().isEmpty()) {
-            picker.getItems().add(new SeparatorMenuItem());
-        }
-        picker.getItems().addAll(items);
+        return items;
     }
 
     /** Nothing if there would be nothing in it. */

@@ -19,6 +19,8 @@ public final class TopBarViewModel {
         LIVE,
         /** The present, of which nothing is known: no node answers. */
         SILENT,
+        /** Time waits for the messages of an election. */
+        SLOWED,
         REPLAY,
         PAUSED
     }
@@ -48,6 +50,7 @@ public final class TopBarViewModel {
                 moment.snapshot().subscribe(value -> update()),
                 moment.live().subscribe(value -> update()),
                 moment.playing().subscribe(value -> update()),
+                moment.waiting().subscribe(value -> update()),
                 moment.speed().subscribe(value -> update()),
                 moment.deployment().subscribe(value -> update()));
     }
@@ -81,6 +84,9 @@ public final class TopBarViewModel {
     private MomentKind momentKind() {
         if (!moment.playing().get()) {
             return MomentKind.PAUSED;
+        }
+        if (moment.waiting().get()) {
+            return MomentKind.SLOWED;
         }
         if (!moment.live().get()) {
             return MomentKind.REPLAY;

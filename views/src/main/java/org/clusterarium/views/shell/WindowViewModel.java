@@ -114,6 +114,7 @@ public final class WindowViewModel {
         theme.set(settings.theme());
         language.set(settings.language());
         reduceMotion.set(settings.reduceMotion());
+        moment.slowsElections().bind(reduceMotion.not());
         experiment = new ExperimentViewModel(moment, labs, windowThread);
         lesson = new LessonViewModel(moment, labs, windowThread);
         zoomPercent.set(settings.zoomPercent());

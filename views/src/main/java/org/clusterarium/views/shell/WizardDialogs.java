@@ -16,6 +16,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
@@ -127,10 +128,13 @@ final class WizardDialogs extends StackPane {
 
     /** All wizards, for the top bar; about the node or host that is selected. */
     List<MenuItem> menu() {
-        return offered()
-                .map(kind ->
-                        item(kind, selectedNode(), window.selection().host().get()))
-                .toList();
+        return Parts.separated(Stream.of(WizardKind.Group.values())
+                .map(group -> offered()
+                        .filter(kind -> kind.group() == group)
+                        .map(kind -> item(
+                                kind, selectedNode(), window.selection().host().get()))
+                        .toList())
+                .toList());
     }
 
     /** Of a cluster none can be made, and outside of one nothing can be done with slots. */
@@ -154,9 +158,6 @@ final class WizardDialogs extends StackPane {
             kinds.add(WizardKind.RESHARD);
         }
         kinds.add(WizardKind.FAILOVER);
-        if (node.filter(topology::canFollow).isPresent()) {
-            kinds.add(WizardKind.REPLICATE);
-        }
         kinds.add(WizardKind.REMOVE_NODE);
         return kinds.stream()
                 .map(kind -> {

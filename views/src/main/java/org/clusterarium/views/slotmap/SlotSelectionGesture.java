@@ -8,19 +8,24 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
 
 /**
  * The mouse on the map: pressing on a slot and dragging selects a range (with Shift one more), pressing on what is selected and dragging takes
- * it along, to be dropped on a node.
+ * it along, to be dropped on a node. A drag that leaves the map upwards, towards the picture, takes an even share of the master at which it began.
  */
 final class SlotSelectionGesture {
+    /** A hand that selects the first row goes less far above the map; in pixels. */
+    private static final double ABOVE_MAP = 40;
+
     private final SlotMapViewModel viewModel;
     private final ToIntBiFunction<Double, Double> slotAt;
     private Optional<DragViewModel> drag = Optional.empty();
-    private boolean carries;
+    private Optional<DragContent> carried = Optional.empty();
+    private int pressed = SelectionViewModel.NO_SLOT;
     private boolean selects;
 
     /** @param slotAt the slot at a point of the node that is listened to, or -1 */
@@ -48,7 +53,7 @@ final class SlotSelectionGesture {
         canvas.setOnMouseDragged(this::select);
         canvas.setOnMouseReleased(event -> {
             selects = false;
-            carries = false;
+            carried = Optional.empty();
         });
         canvas.addEventHandler(
                 MouseDragEvent.MOUSE_DRAG_OVER, event -> drag.ifPresent(model -> model.over(ownerAt(event))));
@@ -58,9 +63,9 @@ final class SlotSelectionGesture {
 
     /** A quick hand has left the map by the time that its move is recognised as a drag. */
     private void carry(Node canvas) {
-        if (carries && drag.isPresent()) {
+        if (carried.isPresent() && drag.isPresent()) {
             canvas.startFullDrag();
-            drag.get().begin(new DragContent.Slots(viewModel.selection().slots().get()));
+            drag.get().begin(carried.get());
         }
     }
 
@@ -71,9 +76,10 @@ final class SlotSelectionGesture {
     private void press(MouseEvent event) {
         int slot = slot(event);
         boolean hit = event.getButton() == MouseButton.PRIMARY && slot != SelectionViewModel.NO_SLOT;
-        carries = hit
-                && !event.isShiftDown()
-                && viewModel.selection().slots().get().contains(slot);
+        SlotSet selected = viewModel.selection().slots().get();
+        boolean carries = hit && !event.isShiftDown() && selected.contains(slot);
+        carried = carries ? Optional.of(new DragContent.Slots(selected)) : Optional.empty();
+        pressed = slot;
         selects = hit && !carries;
         if (selects) {
             viewModel.beginRange(slot, event.isShiftDown());
@@ -82,9 +88,19 @@ final class SlotSelectionGesture {
 
     private void select(MouseEvent event) {
         int slot = slot(event);
-        if (selects && slot != SelectionViewModel.NO_SLOT && !event.isStillSincePress()) {
+        if (!selects) {
+            return;
+        }
+        if (event.getY() < -ABOVE_MAP && !event.isShiftDown()) {
+            selects = false;
+            viewModel.selection().slots().set(SlotSet.EMPTY);
+            viewModel.selection().slot().set(SelectionViewModel.NO_SLOT);
+            carried = viewModel.ownerOf(pressed).map(DragContent.Share::new);
+        } else if (slot != SelectionViewModel.NO_SLOT && !event.isStillSincePress()) {
             viewModel.extendRange(slot);
         }
+        // JavaFX detects only one drag in a gesture
+        event.setDragDetect(!selects);
     }
 
     /** The map is a target as well: its slots have owners. */

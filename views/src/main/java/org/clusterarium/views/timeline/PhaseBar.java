@@ -80,7 +80,12 @@ final class PhaseBar {
     private void readPhases(MomentViewModel moment) {
         long end = Math.max(
                 moment.timeMicros().get(),
-                moment.deployment().get().map(Deployment::nowMicros).orElse(0L));
+                // the present that waits for an election must not give away its result
+                moment.deployment()
+                        .get()
+                        .filter(any -> !moment.live().get())
+                        .map(Deployment::nowMicros)
+                        .orElse(0L));
         boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= readEveryMicros(moment);
         if (isStale || !read.equals(moment.timeline())) {
             read = moment.timeline();

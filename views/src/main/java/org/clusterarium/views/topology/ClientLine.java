@@ -23,24 +23,29 @@ record ClientLine(List<String> wordings, boolean hasLost) {
      * Empty where no client writes.
      *
      * @param isCut whether the network is cut: a master may then acknowledge writes that it will lose, so an earlier count says nothing
+     * @param lostBefore by the last count before this snapshot; those writes stay lost
      */
-    static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, Messages texts) {
+    static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, long lostBefore, Messages texts) {
         ProbeReport probe = snapshot.probe();
         if (probe.acknowledged() + probe.refused() == 0) {
             return Optional.empty();
         }
         Quantities quantities = new Quantities(texts.locale());
         OptionalLong lost = isCut ? OptionalLong.empty() : Light.lostWrites(snapshot);
-        boolean hasLost = lost.orElse(0) > 0;
+        boolean hasLost = lost.orElse(lostBefore) > 0;
         String counts =
                 texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));
         String rough =
                 texts.get("client.writes", quantities.brief(probe.acknowledged()), quantities.brief(probe.refused()));
-        String brief = texts.get("client.lost", lost.isPresent() ? quantities.count(lost.getAsLong()) : "?");
+        String brief = texts.get(
+                "client.lost",
+                lost.isPresent()
+                        ? quantities.count(lost.getAsLong())
+                        : hasLost ? "≥ " + quantities.count(lostBefore) : "?");
         String whole = counts + " · "
-                + (hasLost
+                + (lost.orElse(0) > 0
                         ? texts.get("client.lost.some", lost.getAsLong())
-                        : lost.isPresent() ? brief : texts.get("client.lost.unknown"));
+                        : lost.isPresent() || hasLost ? brief : texts.get("client.lost.unknown"));
         return Optional.of(new ClientLine(
                 List.of(
                         target(snapshot, texts) + whole,

@@ -33,7 +33,7 @@ final class MessageSource {
     /** More messages than this are drawn as the intensity of links. */
     private static final int MAX_PARTICLES = 500;
     /** Among more nodes, only the messages of one are shown. */
-    static final int MANY_NODES = 20;
+    static final int MANY_NODES = 12;
 
     private static final long SECOND = 1_000_000;
 
@@ -81,7 +81,7 @@ final class MessageSource {
         List<BusTraffic> sent = sent(timeline.get(), scene, pointed).stream()
                 .filter(message -> !hidden.contains(MessageKind.of(message.type())))
                 .toList();
-        List<Particle> ofSentinels = SentinelMessages.at(timeline.get(), now).stream()
+        List<Particle> ofSentinels = SentinelMessages.at(timeline.get(), now, moment.messageMicros()).stream()
                 .filter(message -> !hidden.contains(message.kind()))
                 .toList();
         if (asFlows || sent.size() > MAX_PARTICLES) {
@@ -95,18 +95,18 @@ final class MessageSource {
         }
     }
 
-    /** Among many nodes those of one: that which the user looks at, or else a candidate. */
+    /** Among many nodes those of one: that which the user looks at, or else the scene's protagonist. */
     private List<BusTraffic> sent(Timeline timeline, LiveScene scene, Optional<NodeId> pointed) {
         long now = moment.timeMicros().get();
         if (scene.actors().size() <= MANY_NODES) {
-            return timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1);
+            return timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, moment.messageMicros() + 1);
         }
         return pointed.or(scene::protagonist)
-                .map(node -> ofObserved.until(timeline, node, now))
+                .map(node -> ofObserved.until(timeline, node, moment.messageMicros()))
                 .orElse(List.of());
     }
 
-    private static List<Particle> particles(List<BusTraffic> sent, Moment shown, long now) {
+    private List<Particle> particles(List<BusTraffic> sent, Moment shown, long now) {
         Set<NodeId> slowed = shown.faults().all().stream()
                 .flatMap(fault -> fault instanceof Fault.SlowLine slow ? Stream.of(slow.host()) : Stream.empty())
                 .flatMap(name -> shown.snapshot().hosts().stream()
@@ -121,8 +121,9 @@ final class MessageSource {
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : sent) {
             boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
-            long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(MessageKind.of(message.type()));
-            ParticlePositions.at(message, now, least)
+            MessageKind kind = MessageKind.of(message.type());
+            long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
+            ParticlePositions.at(message, kind.isGossip() ? now : moment.messageMicros(), least)
                     .map(one -> one.about(failed(message, counted)))
                     .ifPresent(particles::add);
         }

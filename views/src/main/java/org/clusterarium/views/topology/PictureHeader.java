@@ -55,7 +55,7 @@ final class PictureHeader extends HBox {
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_IN_FULL);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
         Optional<ClientLine> writes =
-                ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), messages);
+                ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), viewModel.lostBefore(), messages);
         Parts.show(client, writes.isPresent());
         pseudoClassStateChanged(
                 Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());

@@ -1,10 +1,13 @@
 package org.clusterarium.views.topology;
 
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -16,6 +19,7 @@ import javafx.collections.ObservableSet;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -53,7 +57,7 @@ public final class TopologyViewModel {
     private final ObjectProperty<Optional<NodeId>> hovered = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<SlotRange> zoomed = new SimpleObjectProperty<>(Focus.ALL_SLOTS);
     private Supplier<List<SlotMove>> moves = List::of;
-    private Supplier<List<SlotMove>> planned = List::of;
+    private Supplier<Optional<Plan>> planned = Optional::empty;
     private Supplier<List<Finding>> findings = List::of;
     private Supplier<OptionalLong> nodeTimeout = OptionalLong::empty;
     private Supplier<Optional<SlotReadings>> heat = Optional::empty;
@@ -61,6 +65,7 @@ public final class TopologyViewModel {
     private Optional<Deployment> watched = Optional.empty();
     private Set<NodeId> firstMasters = Set.of();
     private @Nullable Made made;
+    private final NavigableMap<Long, Long> lostCounts = new TreeMap<>();
 
     /** A scene and all that it was made from. */
     private record Made(LiveScene scene, Moment moment, Focus focus, Viewport viewport) {}
@@ -116,8 +121,8 @@ public final class TopologyViewModel {
         moves = source;
     }
 
-    /** Where the moves of the plan that waits for Apply are told. */
-    public void setPlanned(Supplier<List<SlotMove>> source) {
+    /** Where the plan that waits for Apply is told. */
+    public void setPlanned(Supplier<Optional<Plan>> source) {
         planned = source;
     }
 
@@ -137,6 +142,7 @@ public final class TopologyViewModel {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
             firstMasters = Set.of();
+            lostCounts.clear();
             zoomed.set(Focus.ALL_SLOTS);
         }
         Focus focus = new Focus(
@@ -146,7 +152,7 @@ public final class TopologyViewModel {
                 selection.slots().get(),
                 selection.slot().get(),
                 zoomed.get(),
-                moment.live().get() ? planned.get() : List.of(),
+                moment.live().get() ? planned.get() : Optional.empty(),
                 byHost.get(),
                 heat.get(),
                 reduceMotion.get());
@@ -192,6 +198,9 @@ public final class TopologyViewModel {
     private Moment gather() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         long now = moment.timeMicros().get();
+        snapshot.probe().lost().stream()
+                .filter(lost -> lost != lostBefore())
+                .forEach(lost -> lostCounts.put(snapshot.timeMicros(), lost));
         if (firstMasters.isEmpty()) {
             // from the start of the record, so that the picture is the same whenever the user opens it
             firstMasters = moment.timeline()
@@ -212,6 +221,13 @@ public final class TopologyViewModel {
                 findings.get(),
                 timeout.isPresent() ? timeout : lab.map(Lab::timeoutMillis).orElse(timeout),
                 moves.get());
+    }
+
+    /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */
+    long lostBefore() {
+        return Optional.ofNullable(lostCounts.floorEntry(moment.timeMicros().get()))
+                .map(Map.Entry::getValue)
+                .orElse(0L);
     }
 
     private static Set<NodeId> serving(DeploymentSnapshot snapshot) {

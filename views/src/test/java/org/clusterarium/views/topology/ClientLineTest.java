@@ -21,7 +21,7 @@ class ClientLineTest {
 
     @Test
     void lostWritesAreToldThoughAllIsServedAgain() {
-        ClientLine line = ClientLine.of(served, false, TEXTS).orElseThrow();
+        ClientLine line = ClientLine.of(served, false, 0, TEXTS).orElseThrow();
 
         assertThat(line.hasLost()).isTrue();
         assertThat(line.wordings().getFirst()).endsWith("3 acknowledged writes were lost");
@@ -35,7 +35,7 @@ class ClientLineTest {
         DeploymentSnapshot snapshot =
                 new DeploymentSnapshot(1, served.topology(), served.hosts(), served.nodes(), served.health(), probe);
 
-        assertThat(ClientLine.of(snapshot, false, TEXTS)
+        assertThat(ClientLine.of(snapshot, false, 0, TEXTS)
                         .orElseThrow()
                         .wordings()
                         .getFirst())
@@ -44,13 +44,24 @@ class ClientLineTest {
 
     @Test
     void anEarlierCheckSaysNothingWhileTheNetworkIsCut() {
-        assertThat(ClientLine.of(served, true, TEXTS).orElseThrow().wordings().getFirst())
+        assertThat(ClientLine.of(served, true, 0, TEXTS)
+                        .orElseThrow()
+                        .wordings()
+                        .getFirst())
                 .endsWith("losses not counted yet");
     }
 
     @Test
+    void writesThatWereLostEarlierStayInSightInTheNextFault() {
+        ClientLine line = ClientLine.of(served, true, 3, TEXTS).orElseThrow();
+
+        assertThat(line.hasLost()).isTrue();
+        assertThat(line.wordings().getFirst()).endsWith("≥ 3 lost");
+    }
+
+    @Test
     void realServersHaveNoClient() {
-        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, TEXTS))
+        assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, 0, TEXTS))
                 .isEmpty();
     }
 }

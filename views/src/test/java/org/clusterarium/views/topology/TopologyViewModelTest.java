@@ -2,12 +2,15 @@ package org.clusterarium.views.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
@@ -81,6 +84,44 @@ class TopologyViewModelTest {
         assertThat(Scenes.texts(motionAt(SampleDeployment.ELECTION + 1_200_000)))
                 .anyMatch(text -> text.startsWith("vote from"))
                 .noneMatch(text -> text.startsWith("vote for"));
+    }
+
+    @Test
+    void noPromotionAppearsBeforeItsVotesHaveArrived() {
+        MomentViewModel moment = topology.moment();
+        moment.slowsElections().set(true);
+        moment.seek(SampleDeployment.ELECTION - 200_000);
+        moment.play(1);
+        List<String> seen = new ArrayList<>();
+        List<Long> moments = new ArrayList<>();
+        for (int frame = 0; frame < 250; frame++) {
+            moment.pulse(20_000);
+            moments.add(moment.timeMicros().get());
+            seen.addAll(stages());
+        }
+
+        assertThat(seen).containsOnly("1 request", "2 vote", "3 promoted").isSorted();
+        assertThat(moments).isSorted().endsWith(SampleDeployment.ELECTION + 4_800_000);
+    }
+
+    @Test
+    void aPauseAtThePromotionShowsNoVoteOnItsWay() {
+        topology.moment().slowsElections().set(true);
+        topology.moment().seek(SampleDeployment.ELECTION);
+        assertThat(stages()).containsOnly("1 request");
+
+        topology.moment().seek(SampleDeployment.ELECTION + 600_000);
+        assertThat(stages()).containsOnly("3 promoted");
+    }
+
+    private List<String> stages() {
+        boolean isPromoted = topology.scene(SCREEN).actors().stream()
+                .anyMatch(actor -> actor.note().text().equals("promoted"));
+        Stream<String> travelling = Scenes.texts(topology.motion(message -> "")).stream()
+                .filter(text -> text.startsWith("vote f"))
+                .map(text -> text.startsWith("vote for") ? "1 request" : "2 vote");
+        return Stream.concat(travelling, isPromoted ? Stream.of("3 promoted") : Stream.empty())
+                .toList();
     }
 
     @Test

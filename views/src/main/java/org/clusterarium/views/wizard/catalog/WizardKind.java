@@ -34,6 +34,14 @@ public enum WizardKind {
     BACKUP(1, Set.of()),
     RESTORE(1, Set.of(Capability.SLOTS), "mset", "restore-asking");
 
+    /** What a wizard changes. */
+    public enum Group {
+        NODES,
+        SLOTS,
+        ROLES,
+        DATA
+    }
+
     private final int masters;
     private final Set<Capability> needs;
     private final List<String> commands;
@@ -42,6 +50,15 @@ public enum WizardKind {
         this.masters = masters;
         this.needs = needs;
         this.commands = List.of(commands);
+    }
+
+    public Group group() {
+        return switch (this) {
+            case CREATE, ADD_NODE, REMOVE_NODE -> Group.NODES;
+            case RESHARD, REBALANCE -> Group.SLOTS;
+            case FAILOVER, MAINTENANCE, REPLICATE -> Group.ROLES;
+            case IMPORT, BACKUP, RESTORE -> Group.DATA;
+        };
     }
 
     /** Fewest masters without which there is nothing to do. */

@@ -3,6 +3,7 @@ package org.clusterarium.views.wizard.connect;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.application.Platform;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.EventTarget;
 import javafx.scene.Node;
@@ -89,37 +90,42 @@ public final class ConnectView extends StackPane {
         seeds.setPrefRowCount(2);
         seeds.setWrapText(true);
         form.text("seeds", seeds, viewModel.seeds());
-        form.text("name", new TextField(), viewModel.name());
-        form.choice("label", ConnectionLabel.values(), viewModel.label());
-        form.text("group", new TextField(), viewModel.group());
-        form.text("user", new TextField(), viewModel.user());
         PasswordField password = new PasswordField();
         form.text("password", password, viewModel.password());
         viewModel.setOnPasswordNeeded(() -> focus(password));
-        form.text("sentinelPassword", new PasswordField(), viewModel.sentinelPassword());
         if (!viewModel.keepsSecrets()) {
             Label note = Parts.label(texts.get("noKeychain"), "dialog-note");
             note.setWrapText(true);
             form.addBelow(note);
         }
-        form.check("tls", viewModel.tls());
-        detail(viewModel.tls(), form.text("ca", new TextField(), viewModel.caFile()));
-        detail(viewModel.tls(), form.text("certificate", new TextField(), viewModel.certificateFile()));
-        detail(viewModel.tls(), form.text("key", new TextField(), viewModel.keyFile()));
-        detail(viewModel.tls(), form.text("serverName", new TextField(), viewModel.serverName()));
-        detail(
-                viewModel.tls(),
-                form.choice("verification", TlsSettings.Verification.values(), viewModel.verification()));
-        form.check("ssh", viewModel.ssh());
-        detail(viewModel.ssh(), form.text("sshServer", new TextField(), viewModel.sshServer()));
-        detail(viewModel.ssh(), form.text("sshKey", new TextField(), viewModel.sshKeyFile()));
-        detail(viewModel.ssh(), form.text("sshPassword", new PasswordField(), viewModel.sshPassword()));
+        form.check("more", viewModel.unfolded());
+        fillDetails(viewModel.unfolded());
+    }
+
+    private void fillDetails(BooleanProperty more) {
+        detail(more, form.text("name", new TextField(), viewModel.name()));
+        detail(more, form.choice("label", ConnectionLabel.values(), viewModel.label()));
+        detail(more, form.text("group", new TextField(), viewModel.group()));
+        detail(more, form.text("user", new TextField(), viewModel.user()));
+        detail(more, form.text("sentinelPassword", new PasswordField(), viewModel.sentinelPassword()));
+        whenever(more, form.check("tls", viewModel.tls()));
+        ObservableValue<Boolean> tls = more.and(viewModel.tls());
+        detail(tls, form.text("ca", new TextField(), viewModel.caFile()));
+        detail(tls, form.text("certificate", new TextField(), viewModel.certificateFile()));
+        detail(tls, form.text("key", new TextField(), viewModel.keyFile()));
+        detail(tls, form.text("serverName", new TextField(), viewModel.serverName()));
+        detail(tls, form.choice("verification", TlsSettings.Verification.values(), viewModel.verification()));
+        whenever(more, form.check("ssh", viewModel.ssh()));
+        ObservableValue<Boolean> ssh = more.and(viewModel.ssh());
+        detail(ssh, form.text("sshServer", new TextField(), viewModel.sshServer()));
+        detail(ssh, form.text("sshKey", new TextField(), viewModel.sshKeyFile()));
+        detail(ssh, form.text("sshPassword", new PasswordField(), viewModel.sshPassword()));
         FormArea map = new FormArea();
         map.prefRowCountProperty()
                 .bind(viewModel.addressMap().map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
-        form.text("map", map, viewModel.addressMap());
-        form.text("history", new TextField(), viewModel.history());
-        form.check("save", viewModel.save());
+        detail(more, form.text("map", map, viewModel.addressMap()));
+        detail(more, form.text("history", new TextField(), viewModel.history()));
+        whenever(more, form.check("save", viewModel.save()));
     }
 
     private HBox buttons() {

@@ -63,6 +63,7 @@ public final class ConnectViewModel {
     private final StringProperty sshPassword = new SimpleStringProperty("");
     private final StringProperty addressMap = new SimpleStringProperty("");
     private final BooleanProperty save = new SimpleBooleanProperty(true);
+    private final BooleanProperty unfolded = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<List<Line>> lines = new ReadOnlyObjectWrapper<>(List.of());
@@ -210,6 +211,7 @@ public final class ConnectViewModel {
             addressMap.set(text(known));
         }
         lines.set(words.lines(report));
+        unfolded.set(unfolded.get() || !report.usable());
         if (!report.usable()
                 && report.seeds().stream()
                         .flatMap(seed -> seed.trouble().stream())
@@ -329,6 +331,7 @@ public final class ConnectViewModel {
     private void fill(ConnectionSettings settings) {
         trial.cancel();
         edited = "";
+        unfolded.set(!settings.name().isEmpty());
         group.set(settings.listing().group());
         history.set(settings.listing().history().text());
         busy.set(false);
@@ -464,6 +467,11 @@ public final class ConnectViewModel {
     /** Lines {@code announced = reachable}. */
     public StringProperty addressMap() {
         return addressMap;
+    }
+
+    /** Whether the form shows more than addresses and password. It does for a saved connection, and after a trial that failed. */
+    public BooleanProperty unfolded() {
+        return unfolded;
     }
 
     public BooleanProperty save() {
