@@ -1,5 +1,7 @@
 package org.clusterarium.views.shell;
 
+import java.util.Objects;
+import javafx.beans.value.ObservableValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +49,14 @@ final class KeyboardFocus {
         this.hasDialog = hasDialog;
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
         root.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> root.pseudoClassStateChanged(KEYBOARD, false));
-        subscription = root.sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(this::moved);
+        ObservableValue<Node> owner = root.sceneProperty().flatMap(Scene::focusOwnerProperty);
+        subscription = owner.subscribe(this::moved)
+                .and(owner.flatMap(Node::disabledProperty).orElse(false).subscribe(isDisabled -> {
+                    // JavaFX would go to the next control, and scroll it under the pointer
+                    if (isDisabled && !isKeyboardUsed() && !hasDialog.getAsBoolean()) {
+                        root.requestFocus();
+                    }
+                }));
     }
 
     void dispose() {
@@ -134,6 +143,13 @@ final class KeyboardFocus {
         }
     }
 
+    private static boolean canKeepFocus(@Nullable Node node) {
+        return node != null
+                && node.getScene() != null
+                && !node.isDisabled()
+                && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
+    }
+
     /** Arrow keys would carry the focus out of a dialog to what it covers, where Escape and Enter do nothing. */
     private void moved(@Nullable Node before, @Nullable Node after) {
         boolean isOnPage = TabStops.isWithin(page, after);
@@ -146,6 +162,9 @@ final class KeyboardFocus {
                     .filter(Node::isFocusTraversable)
                     .orElse(root)
                     .requestFocus();
+        } else if (after instanceof FleetButton && !canKeepFocus(before) && !hasDialog.getAsBoolean()) {
+            // the same after a dialog has closed
+            root.requestFocus();
         } else if (!hasDialog.getAsBoolean()) {
             if (!hadDialog && (isOnPage || after == root)) {
                 beforeDialog = Optional.ofNullable(after);
