@@ -151,7 +151,7 @@ abstract class SimulationCommand extends ServerCommand {
             VirtualLab lab = VirtualLab.form(new VirtualLab.Options("replay", scenario));
             lab.runTo(until);
             List<StorySentence> story = new StoryFormatter(Locale.ENGLISH)
-                    .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest());
+                    .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest(), lab.timeline());
             String trace = VirtualRun.trace(scenario, until);
             ProbeReport writes = lab.latest().probe();
             console.tell(

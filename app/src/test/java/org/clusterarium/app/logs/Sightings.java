@@ -90,6 +90,8 @@ final class Sightings {
                         .toList();
                 yield change == all.getFirst() || change == all.getLast();
             }
+            // servers do not log this
+            case TraceEvent.Refusing refusal -> false;
             // Sentinels log this only with loglevel verbose
             case TraceEvent.SentinelSaid said -> !said.event().endsWith("role-change");
             // a Sentinel closes the connections of all clients when it changes the role of a server

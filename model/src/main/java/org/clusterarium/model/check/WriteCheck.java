@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -21,7 +22,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class WriteCheck {
     private static final String ON_SNAPSHOT_ERROR = "stop-writes-on-bgsave-error";
-    private static final String WANTED_REPLICAS = "min-replicas-to-write";
+    private static final String WANTED_REPLICAS = NodeInfo.WANTED_REPLICAS;
 
     /** On which it depends whether a master refuses writes. */
     public static final List<String> SETTINGS = List.of(ON_SNAPSHOT_ERROR, WANTED_REPLICAS, ConfigurationCheck.SAVE);

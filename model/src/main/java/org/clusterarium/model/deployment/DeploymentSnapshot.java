@@ -78,6 +78,21 @@ public record DeploymentSnapshot(
         return status != null && status.reachable();
     }
 
+    /** The masters that answer and refuse writes, as far as polls prove it; each with one reason. */
+    public Map<NodeId, WriteObstacle> refusals() {
+        Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();
+        for (ClusterNode master : topology.masters()) {
+            NodeStatus status = nodes.get(master.id());
+            if (status != null && status.reachable() && topology.isServing(master)) {
+                WriteObstacle.PROVEN.stream()
+                        .filter(status.obstacles()::contains)
+                        .findFirst()
+                        .ifPresent(reason -> all.put(master.id(), reason));
+            }
+        }
+        return all;
+    }
+
     /** Whether the others agreed that the node has failed, though it lives: it is on a side of a broken network that has no majority. */
     public boolean isCutOff(ClusterNode node) {
         ClusterTopology own = views.get(node.id());

@@ -1,12 +1,14 @@
 package org.clusterarium.model.deployment;
 
+import java.util.List;
+
 /** Why a master may refuse writes of clients, as far as INFO tells ({@code server.c}, processCommand). */
 public enum WriteObstacle {
     /** The last snapshot failed: MISCONF, unless {@code stop-writes-on-bgsave-error} is off or no snapshots are wanted. */
     SNAPSHOT,
     /** The last write to the append-only file failed: MISCONF. */
     APPEND_ONLY_FILE,
-    /** {@code min-replicas-to-write} is set, and no replica is linked and up to date: NOREPLICAS. */
+    /** {@code min-replicas-to-write} is set, and too few replicas are linked and up to date: NOREPLICAS. */
     REPLICAS,
     /** {@code maxmemory} is used up, and the policy finds nothing to evict: OOM. */
     MEMORY,
@@ -23,5 +25,8 @@ public enum WriteObstacle {
     /** The last rewrite of the append-only file failed. Writes go on, but the file may be missing. */
     AOF_REWRITE,
     /** The server has keys, and the first rewrite after {@code appendonly yes} has not begun. Writes go on, but there is no file. */
-    AOF_MISSING
+    AOF_MISSING;
+
+    /** Those that stop writes whatever the other settings of the server are. */
+    public static final List<WriteObstacle> PROVEN = List.of(APPEND_ONLY_FILE, REPLICAS, MEMORY, PAUSED, LOADING);
 }

@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.watch.Deployment;
 
 /**
@@ -138,6 +139,12 @@ public final class HealthJudge {
         // one picture does not tell who reported a failure
         findings.replaceAll(finding -> isOnePicture && finding instanceof Finding.NodeFailed down
                 ? new Finding.NodeFailed(down.node(), List.of())
+                : finding);
+        // a master that has restarted does not remember its replica, and a replay has no close look
+        findings.replaceAll(finding -> finding instanceof Finding.SeveralMasters several
+                        && SplitBrain.isAmong(several.masters(), now, deployment.timeline())
+                ? new Finding.SplitMasters(
+                        several.masters().stream().filter(now::answers).toList())
                 : finding);
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
         if (deployment.present().remote().isPresent()) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -27,32 +28,52 @@ public final class ChangeDetector {
         this.now = now;
     }
 
-    /** What happened, at the time of the later snapshot; nothing if there was none before. */
+    /** What happened, at the time of the later snapshot; only who refuses writes if there was none before. */
     public static List<TraceEvent> between(DeploymentSnapshot before, DeploymentSnapshot now) {
+        return between(before, now, Map.of());
+    }
+
+    /** @param sinceMicros when nodes fell silent or answered again, where a poller knows that better than the snapshots */
+    public static List<TraceEvent> between(
+            DeploymentSnapshot before, DeploymentSnapshot now, Map<NodeId, Long> sinceMicros) {
         ChangeDetector witness = new ChangeDetector(before, now);
         if (!before.topology().nodes().isEmpty()) {
-            witness.noteAnswers();
+            witness.noteAnswers(sinceMicros);
             now.views().forEach(witness::noteBeliefs);
             witness.noteClusterState();
             witness.noteRoles();
         }
+        witness.noteRefusals();
         return witness.events;
     }
 
-    /** Nodes of a lab tell everything themselves, but for the roles that Sentinels and persons give them. */
+    /** Nodes of a lab tell everything themselves, but for refused writes, and the roles that Sentinels and persons give them. */
     public static List<TraceEvent> inLab(DeploymentSnapshot before, DeploymentSnapshot now) {
         ChangeDetector witness = new ChangeDetector(before, now);
         if (!now.topology().has(Capability.BUS)) {
             witness.noteRoles();
         }
+        witness.noteRefusals();
         return witness.events;
     }
 
-    private void noteAnswers() {
+    private void noteRefusals() {
+        Map<NodeId, WriteObstacle> ended = before.refusals();
+        now.refusals().forEach((master, reason) -> {
+            if (ended.remove(master) != reason) {
+                events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.of(reason)));
+            }
+        });
+        ended.keySet()
+                .forEach(master -> events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.empty())));
+    }
+
+    private void noteAnswers(Map<NodeId, Long> sinceMicros) {
         for (NodeStatus status : now.nodes().values()) {
             NodeStatus earlier = before.nodes().get(status.id());
             if (earlier != null && answers(before, status.id()) != answers(now, status.id())) {
-                events.add(new TraceEvent.Answering(now.timeMicros(), status.id(), status.reachable()));
+                long since = Math.min(now.timeMicros(), sinceMicros.getOrDefault(status.id(), Long.MAX_VALUE));
+                events.add(new TraceEvent.Answering(since, status.id(), status.reachable()));
             }
         }
     }

@@ -38,6 +38,7 @@ public final class NodeReader {
     private final ClusterGateway gateway;
     private final LongSupplier nowMicros;
     private final Context context;
+    private final WantedReplicas wanted;
     private final KnownNodeLines lines = new KnownNodeLines();
     /** What each node had done for this program when it told its figures last. */
     private final Map<NodeAddress, OwnCommands> own = new ConcurrentHashMap<>();
@@ -63,6 +64,7 @@ public final class NodeReader {
         this.gateway = gateway;
         this.nowMicros = nowMicros;
         this.context = context;
+        wanted = new WantedReplicas(gateway);
     }
 
     /**
@@ -104,7 +106,7 @@ public final class NodeReader {
         if (!(reply instanceof NodeReply.Text text)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        NodeInfo info = NodeInfo.parse(text.utf8());
+        NodeInfo info = NodeInfo.of(wanted.addTo(InfoReply.parse(text.utf8()), address));
         boolean isAnother = info.master() != before.info().master()
                 || info.commandsProcessed() < before.info().commandsProcessed();
         return isAnother
@@ -120,7 +122,8 @@ public final class NodeReader {
         if (unreachable || useless) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        InfoReply figures = InfoReply.of(info);
+        // only a reader that polls lives long enough for the answer
+        InfoReply figures = before.isEmpty() ? InfoReply.of(info) : wanted.addTo(InfoReply.of(info), address);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));

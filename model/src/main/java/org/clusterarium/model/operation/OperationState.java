@@ -121,9 +121,21 @@ public final class OperationState {
         if (!losses().isEmpty()) {
             return List.of();
         }
-        return Verification.checks(remembered(OperationEvent.Verified.class)
-                .map(OperationEvent.Verified::result)
-                .toList());
+        return Verification.checks(results());
+    }
+
+    /** The results of all checks. Of a check that was repeated, only the later one counts. */
+    private List<Verification> results() {
+        List<OperationEvent.Verified> all = new ArrayList<>();
+        remembered(OperationEvent.Verified.class).forEach(next -> {
+            if (next.result().what().what() == PlanObstacle.CHECKED_AGAIN) {
+                all.removeIf(earlier -> earlier.step() == next.step()
+                        && earlier.result().repeated().equals(next.result()));
+            } else {
+                all.add(next);
+            }
+        });
+        return all.stream().map(OperationEvent.Verified::result).toList();
     }
 
     /** Why the result of the steps that are done is not verified; empty if it is. */
@@ -135,8 +147,7 @@ public final class OperationState {
                 .filter(step -> !looked.contains(step.number()))
                 .limit(1)
                 .map(step -> Reason.of(PlanObstacle.NOT_CHECKED, step.number() + 1));
-        Stream<Reason> doubted = remembered(OperationEvent.Verified.class)
-                .map(OperationEvent.Verified::result)
+        Stream<Reason> doubted = results().stream()
                 .filter(result -> result.outcome() != Verification.Outcome.PASSED)
                 .map(Verification::what);
         Stream<Reason> unreached = Stream.of(operation.plan().unreached())

@@ -37,6 +37,16 @@ public record Verification(Outcome outcome, Reason what) {
         return new Verification(Outcome.FAILED, Reason.of(why, facts));
     }
 
+    /** Whether a server was away or behind, so that the same check may pass later. */
+    public boolean isWorthRepeating() {
+        return what.what() == PlanObstacle.CHECK_UNANSWERED || what.what() == PlanObstacle.CHECK_REPLICA_BEHIND;
+    }
+
+    /** Says that the check was repeated: the new result counts instead of this one. */
+    public Verification repeated() {
+        return passed(PlanObstacle.CHECKED_AGAIN, what);
+    }
+
     /** The worse of the two; this one if they are equally good. */
     public Verification or(Verification other) {
         return other.outcome.compareTo(outcome) > 0 ? other : this;

@@ -51,6 +51,9 @@ public record NodeInfo(
         Set<String> histories,
         CopyFigures copies,
         long clients) {
+    /** INFO lacks this setting. A reader that knows it adds it as a field. */
+    public static final String WANTED_REPLICAS = "min-replicas-to-write";
+
     private static final double NEARLY_FULL = 0.9;
     private static final String NO_HISTORY = "0".repeat(40);
 
@@ -144,7 +147,8 @@ public record NodeInfo(
                 all.add(WriteObstacle.AOF_MISSING);
             }
             // only there if some are wanted
-            if (info.number("min_slaves_good_slaves").orElse(1) == 0) {
+            if (info.number("min_slaves_good_slaves").orElse(Long.MAX_VALUE)
+                    < info.number(WANTED_REPLICAS).orElse(1)) {
                 all.add(WriteObstacle.REPLICAS);
             }
             if (isFull(info)) {

@@ -303,6 +303,7 @@ public enum PlanObstacle {
     CHECKED_KEYS(
             "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
     CHECKED_REPLICAS("the receiving masters and their replicas have refused no key"),
+    CHECKED_AGAIN("a check was repeated, because {0}"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
     CHECKED_SETTINGS("the new values were read back"),

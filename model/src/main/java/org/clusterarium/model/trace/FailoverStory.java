@@ -97,6 +97,9 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                     || event instanceof TraceEvent.Failed failed && failed.failed()
                     || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
                     || event instanceof TraceEvent.SentinelSaid said && SENTINEL_SIGNS.contains(said.event())
+                    || event instanceof TraceEvent.Refusing refusing
+                            && refusing.reason().isPresent()
+                    || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)
                     || event instanceof TraceEvent.Promoted;
             boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled
@@ -112,6 +115,12 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             }
         }
         return first;
+    }
+
+    private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {
+        DeploymentSnapshot before = timeline.snapshotAt(change.timeMicros() - 1);
+        return before.timeMicros() < change.timeMicros()
+                && change.coveredSlots() < before.health().coveredSlots().size();
     }
 
     private static boolean hasSilentOwner(DeploymentSnapshot snapshot) {

@@ -35,6 +35,7 @@ import org.clusterarium.model.trace.TraceEvent.VoteGranted;
 final class StoryBuilder {
     private static final int MILLI_MICROS = 1_000;
 
+    private final Timeline timeline;
     private final long start;
     private final DeploymentSnapshot before;
     private final int coveredBefore;
@@ -50,16 +51,22 @@ final class StoryBuilder {
     private final Set<NodeId> callingItDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
     private final SentinelStory sentinels;
+    private final RefusalStory refusals;
     private final Map<NodeId, NodeId> firstSuspecter = new HashMap<>();
     private long lastFaultMicros;
     private int covered;
     private boolean hasReturned;
 
     StoryBuilder(Timeline timeline, long start) {
+        this.timeline = timeline;
         this.start = start;
         lastFaultMicros = start;
         before = timeline.snapshotAt(start - 1);
         sentinels = new SentinelStory(timeline);
+        refusals = new RefusalStory(timeline);
+        before.refusals()
+                .forEach((master, reason) -> refusals.of(new TraceEvent.Refusing(start, master, Optional.of(reason)))
+                        .ifPresent(this::add));
         coveredBefore = before.health().coveredSlots().size();
         covered = coveredBefore;
         for (ClusterNode node : before.topology().nodes()) {
@@ -91,6 +98,7 @@ final class StoryBuilder {
             case BecameReplica change -> tellReplica(change);
             case Synchronised synchronised -> tellSynchronised(synchronised);
             case TraceEvent.SentinelSaid said -> sentinels.of(said).forEach(this::add);
+            case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
             default -> tellElection(event);
         }
         if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {
@@ -143,6 +151,10 @@ final class StoryBuilder {
             hit(event.node(), false);
         }
         add(new StoryStepBuilder(event.answers() ? StoryKind.ANSWERS : StoryKind.SILENT, event).subject(event.node()));
+        shards.getOrDefault(event.node(), Optional.empty())
+                .filter(successor -> event.answers() && !successor.equals(event.node()))
+                .flatMap(successor -> SplitBrain.between(event.node(), successor, event, timeline))
+                .ifPresent(this::add);
     }
 
     /** Why nothing will happen, if it is so. Hosts that are cut off may be the majority themselves: of them nothing is said. */
@@ -289,7 +301,8 @@ final class StoryBuilder {
             int count = voters.merge(vote.candidate(), 1, Integer::sum);
             tellVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
         } else if (event instanceof Promoted promoted) {
-            tellPromotion(promoted);
+            SplitBrain.between(promoted.formerMaster(), promoted.node(), event, timeline)
+                    .ifPresentOrElse(this::add, () -> tellPromotion(promoted));
         }
     }
 
@@ -342,10 +355,11 @@ final class StoryBuilder {
     }
 
     private void tellReturn(long now) {
-        if (absent.allReturned() && !hasReturned) {
+        boolean isServed = covered >= coveredBefore && !refusals.lasts();
+        if (absent.allReturned() && isServed && !hasReturned) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
         }
-        hasReturned = absent.allReturned();
+        hasReturned = absent.allReturned() && (isServed || hasReturned);
     }
 
     private void addOnce(Object key, StoryStepBuilder line) {

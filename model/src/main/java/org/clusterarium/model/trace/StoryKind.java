@@ -38,6 +38,12 @@ public enum StoryKind {
     SLOTS_LOST,
     /** As many slots answer as before the fault: {@code count}. */
     SLOTS_COVERED,
+    /** The master {@code subject} refuses writes, because of {@code obstacle}. */
+    REFUSES,
+    /** A refusal has ended; {@code count} masters still refuse. {@code subject} accepts writes again; there is none if that master was lost or replaced. */
+    ACCEPTS,
+    /** {@code actor} became a master, though its master {@code subject} still is one. No Sentinel or cluster will end that. */
+    SPLIT_BRAIN,
     /** {@code actor}, which was never away, now replicates {@code subject}. */
     REPLICA_FOLLOWS,
     /** {@code actor} was away and is back, as a replica of {@code subject}. */

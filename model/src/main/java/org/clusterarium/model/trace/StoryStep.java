@@ -2,6 +2,7 @@ package org.clusterarium.model.trace;
 
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
@@ -21,6 +22,7 @@ public record StoryStep(
         Optional<Fault> fault,
         Optional<SentinelNews> news,
         Optional<Handicap> handicap,
+        Optional<WriteObstacle> obstacle,
         int count,
         int needed,
         long epoch,

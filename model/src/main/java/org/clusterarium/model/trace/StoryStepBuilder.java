@@ -2,6 +2,7 @@ package org.clusterarium.model.trace;
 
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelNews;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ final class StoryStepBuilder {
     private @Nullable Fault fault;
     private @Nullable SentinelNews news;
     private StoryStep.@Nullable Handicap handicap;
+    private @Nullable WriteObstacle obstacle;
     private int count;
     private int needed;
     private long epoch;
@@ -58,6 +60,11 @@ final class StoryStepBuilder {
         return this;
     }
 
+    StoryStepBuilder obstacle(WriteObstacle reason) {
+        obstacle = reason;
+        return this;
+    }
+
     StoryStepBuilder count(int reached, int wanted) {
         count = reached;
         needed = wanted;
@@ -84,6 +91,7 @@ final class StoryStepBuilder {
                 Optional.ofNullable(fault),
                 Optional.ofNullable(news),
                 Optional.ofNullable(handicap),
+                Optional.ofNullable(obstacle),
                 count,
                 needed,
                 epoch,

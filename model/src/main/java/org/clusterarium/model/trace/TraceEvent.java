@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.BusMessageType;
@@ -130,6 +131,14 @@ public sealed interface TraceEvent {
     /** A server of others stopped answering us, or answers again. */
     @WireName("Answering")
     record Answering(long timeMicros, NodeId node, boolean answers) implements TraceEvent {}
+
+    /**
+     * A master began to refuse writes, or ended that.
+     *
+     * @param reason one of {@link WriteObstacle#PROVEN}; empty at the end
+     */
+    @WireName("Refusing")
+    record Refusing(long timeMicros, NodeId master, Optional<WriteObstacle> reason) implements TraceEvent {}
 
     /** The number of slots that answer changed, as seen by the observer of the deployment. */
     @WireName("Coverage")

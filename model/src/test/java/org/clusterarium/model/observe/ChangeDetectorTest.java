@@ -203,6 +203,12 @@ class ChangeDetectorTest {
     }
 
     @Test
+    void aSilenceBeginsWithTheFirstQuestionThatGotNoAnswer() {
+        assertThat(ChangeDetector.between(at(8, true, WELL), at(9, false, WELL), Map.of(MASTER, 4L)))
+                .containsExactly(new TraceEvent.Answering(4, MASTER, false));
+    }
+
+    @Test
     void nothingHappensBetweenEqualSnapshots() {
         assertThat(ChangeDetector.between(at(1, true, WELL), at(2, true, WELL))).isEmpty();
         assertThat(ChangeDetector.between(DeploymentSnapshot.EMPTY, at(2, false, WELL)))

@@ -18,6 +18,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -164,7 +165,7 @@ final class Recordings {
     }
 
     private TraceEvent event() {
-        return switch (random.nextInt(15)) {
+        return switch (random.nextInt(16)) {
             case 0 -> new TraceEvent.FaultInjected(time(), fault());
             case 1 -> new TraceEvent.ProcessChanged(time(), node(), process());
             case 2 -> new TraceEvent.Suspected(time(), node(), node(), random.nextBoolean());
@@ -179,6 +180,9 @@ final class Recordings {
             case 11 -> new TraceEvent.ClusterStateChanged(time(), node(), random.nextBoolean());
             case 12 -> new TraceEvent.SentinelSaid(time(), node(), text(), text());
             case 13 -> new TraceEvent.Answering(time(), node(), random.nextBoolean());
+            case 14 ->
+                new TraceEvent.Refusing(
+                        time(), node(), Optional.of(WriteObstacle.MEMORY).filter(any -> random.nextBoolean()));
             default -> new TraceEvent.CoverageChanged(time(), random.nextInt(16_385));
         };
     }

@@ -184,9 +184,8 @@ public final class ChaosViewModel {
     private List<StorySentence> sentences(Optional<FailoverStory> story) {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         return moment.timeline()
-                .filter(any -> moment.isRecording())
-                .map(recording -> formatter.sentences(story, snapshot, recording))
-                .orElseGet(() -> formatter.sentences(story, snapshot));
+                .map(past -> formatter.sentences(story, snapshot, past))
+                .orElse(List.of());
     }
 
     /** How the story goes on after a moment of the past, unless another story has begun since. */

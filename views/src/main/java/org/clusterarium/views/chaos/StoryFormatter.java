@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.serverlog.LoggedSentinels;
 import org.clusterarium.model.topology.Capability;
@@ -62,13 +64,23 @@ public final class StoryFormatter {
         return sentences(story, NodeNames.of(snapshot));
     }
 
-    /** The same for a recording, which may come from log files: there only their events name the Sentinels. */
-    public List<StorySentence> sentences(
-            Optional<FailoverStory> story, DeploymentSnapshot snapshot, Timeline recording) {
+    /** The same with the names of nodes that were removed since. In a timeline from log files, only events name the Sentinels. */
+    public List<StorySentence> sentences(Optional<FailoverStory> story, DeploymentSnapshot snapshot, Timeline past) {
         NodeNames names = NodeNames.of(snapshot);
+        for (StoryStep step : story.map(FailoverStory::steps).orElse(List.of())) {
+            if (!nodes(step).allMatch(names::isKnown)) {
+                names = names.with(past.snapshotAt(step.timeMicros()))
+                        .with(past.snapshotAt(step.timeMicros() - step.sinceMicros() - 1));
+            }
+        }
         return sentences(
-                story,
-                snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(recording)));
+                story, snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(past)));
+    }
+
+    private static Stream<NodeId> nodes(StoryStep step) {
+        Optional<NodeId> hit =
+                step.fault().filter(Fault.OfNode.class::isInstance).map(fault -> ((Fault.OfNode) fault).node());
+        return Stream.of(step.subject(), step.actor(), hit).flatMap(Optional::stream);
     }
 
     private List<StorySentence> sentences(Optional<FailoverStory> story, NodeNames names) {
@@ -77,6 +89,8 @@ public final class StoryFormatter {
                 .filter(step -> step.news()
                         .filter(news -> !messages.has("news." + news.event()))
                         .isEmpty())
+                .filter(step ->
+                        step.kind() != StoryKind.ACCEPTS || step.subject().isPresent())
                 .toList();
         List<StorySentence> sentences = new ArrayList<>();
         for (List<StoryStep> group : groups(withoutEarlierVotes(steps))) {
@@ -184,6 +198,7 @@ public final class StoryFormatter {
         }
         boolean listsSubjects = switch (one.kind()) {
             case SILENT, ANSWERS, NO_REPLICA, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED -> true;
+            case REFUSES -> one.obstacle().equals(other.obstacle());
             default -> false;
         };
         return listsSubjects
@@ -231,9 +246,10 @@ public final class StoryFormatter {
         return switch (step.kind()) {
             case FAULT, REPAIR ->
                 step.fault().map(fault -> faults.done(fault, names::of)).orElse("");
-            case SILENT, ANSWERS, NO_REPLICA -> messages.get(key, subjects);
+            case SILENT, ANSWERS, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
+            case REFUSES -> messages.get(key + "." + step.obstacle().orElseThrow(), subjects);
             case NO_MAJORITY -> messages.get(key, step.count(), needed);
-            case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA ->
+            case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA, SPLIT_BRAIN ->
                 messages.get(key, actor, subjects);
             case FAIL_AGREED -> messages.get(key, subjects, count, needed);
             case CLUSTER_DOWN -> messages.get(step.count() > 0 ? key + ".uncovered" : key, actor);
@@ -269,8 +285,10 @@ public final class StoryFormatter {
             case SENTINEL_EVENT -> mood(step.news().orElseThrow().event());
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
+            case REFUSES, SPLIT_BRAIN -> Mood.BAD;
             case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED -> Mood.WORRYING;
-            case ANSWERS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED -> Mood.GOOD;
+            case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->
+                Mood.GOOD;
             case REPAIR,
                     VOTE,
                     NOT_CHOSEN,

@@ -1,6 +1,9 @@
 package org.clusterarium.views.doctor;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerFinding;
@@ -16,14 +19,22 @@ import org.clusterarium.views.words.Evidence;
  * @param wizard empty if a page opens
  * @param node with which the wizard begins
  * @param page the id of the page; empty if a wizard opens
+ * @param key of the text of its button
  */
-public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, String page) {
-    /** Empty where the window has no way, and where the plan of the fix repairs it. */
-    static Optional<FindingAction> of(Finding finding, ClusterTopology cluster) {
+public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, String page, String key) {
+    /**
+     * Empty where the window has no way, and where the plan of the fix repairs it.
+     *
+     * @param keys how many each node has
+     */
+    static Optional<FindingAction> of(Finding finding, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
         return switch (finding) {
             case Finding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
             case ServerFinding.MasterSilent f -> failOver(f.master(), cluster);
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
+            case Finding.NoMaster f -> replaceMaster(f.servers(), cluster);
+            case Finding.SplitMasters f -> follow(f.masters(), cluster, keys);
+            case Finding.SeveralMasters f -> follow(f.masters(), cluster, keys);
             case SentinelFinding.NoFitReplica f -> open(WizardKind.ADD_NODE, Optional.empty());
             // that table shows which Sentinel differs, and lets them forget dead servers
             case SentinelFinding f -> show("sentinels");
@@ -59,21 +70,36 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
                 : Optional.empty();
     }
 
+    /** If the servers only follow each other, there is no master to replace. */
+    private static Optional<FindingAction> replaceMaster(List<NodeId> replicas, ClusterTopology cluster) {
+        return cluster.masters().stream()
+                .map(ClusterNode::id)
+                .filter(master -> replicas.stream().anyMatch(replica -> cluster.follows(replica, master)))
+                .findFirst()
+                .flatMap(master -> failOver(master, cluster));
+    }
+
+    /** The wizard proposes the master with the fewest keys, because the old one may have restarted empty. The user can choose another. */
+    private static Optional<FindingAction> follow(
+            List<NodeId> masters, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
+        return masters.stream()
+                .filter(master ->
+                        cluster.node(master).filter(cluster::canFollow).isPresent())
+                .min(Comparator.comparingLong(keys))
+                .map(master ->
+                        new FindingAction(Optional.of(WizardKind.REPLICATE), Optional.of(master), "", "action.follow"));
+    }
+
     /** With one master, a replica has no other place: only a further replica helps. */
     private static Optional<FindingAction> moveReplica(Optional<NodeId> replica, ClusterTopology cluster) {
         return open(cluster.masters().size() > 1 ? WizardKind.REPLICATE : WizardKind.ADD_NODE, replica);
     }
 
     private static Optional<FindingAction> open(WizardKind wizard, Optional<NodeId> node) {
-        return Optional.of(new FindingAction(Optional.of(wizard), node, ""));
+        return Optional.of(new FindingAction(Optional.of(wizard), node, "", "action." + wizard));
     }
 
     private static Optional<FindingAction> show(String page) {
-        return Optional.of(new FindingAction(Optional.empty(), Optional.empty(), page));
-    }
-
-    /** The key of the text of its button. */
-    String key() {
-        return "action." + wizard.map(WizardKind::name).orElse(page);
+        return Optional.of(new FindingAction(Optional.empty(), Optional.empty(), page, "action." + page));
     }
 }

@@ -13,11 +13,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.words.Evidence;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -108,15 +112,39 @@ public final class HealthWords {
                         == standing.health().findings().getFirst().state())
                 .collect(Collectors.groupingBy(Finding::getClass, LinkedHashMap::new, Collectors.toList()));
         List<String> reasons = kinds.values().stream()
-                .map(alike -> words.brief(alike, standing.health().findings()))
+                .map(alike -> words.brief(alike, standing.health().findings())
+                        .map(brief -> withShare(brief, alike, standing, names.topology())))
                 .flatMap(Optional::stream)
                 .limit(MOST_REASONS)
                 .toList();
         return reasons.isEmpty()
                 ? kinds.values().stream()
                         .findFirst()
-                        .map(alike -> words.together(alike).values().iterator().next())
+                        .map(alike -> withShare(first(alike, words), alike, standing, names.topology()))
                         .orElse("")
                 : String.join(texts.get("health.and"), reasons);
+    }
+
+    /** The first of several outages must not look like the only one. */
+    private String first(List<Finding> alike, FindingWords words) {
+        List<String> all = List.copyOf(words.together(alike).values());
+        return all.size() > 1 && alike.getFirst().state() == HealthState.OUTAGE
+                ? texts.get("health.more", all.getFirst(), all.size() - 1)
+                : all.getFirst();
+    }
+
+    /** Clients may still write to the slots of the other masters. */
+    private String withShare(String brief, List<Finding> alike, Standing standing, ClusterTopology topology) {
+        Finding first = alike.getFirst();
+        boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
+                || first instanceof Finding.SlotsOfFailedOwner
+                || first instanceof ServerFinding.MasterSilent;
+        boolean isDown = standing.health().findings().stream().anyMatch(Finding.ClusterDown.class::isInstance);
+        int slots = Evidence.nodes(alike).stream()
+                .mapToInt(master -> topology.slotsOf(master).size())
+                .sum();
+        return isOfOwners && !isDown && slots > 0
+                ? texts.get("health.share", brief, slots / HashSlot.COUNT, slots, HashSlot.COUNT)
+                : brief;
     }
 }

@@ -16,6 +16,7 @@ import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.doctor.DoctorReport.Accepted;
 import org.clusterarium.views.doctor.DoctorReport.AreaLine;
 import org.clusterarium.views.doctor.DoctorReport.Card;
@@ -111,8 +112,12 @@ final class ReportWriter {
                 links,
                 Evidence.slot(finding),
                 repairs && finding.remedy() == Finding.Remedy.FIX,
-                FindingAction.of(finding, merged).filter(isPossible),
+                FindingAction.of(finding, merged, node -> keys(node, diagnosis)).filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
+    }
+
+    private static long keys(NodeId node, Diagnosis diagnosis) {
+        return diagnosis.observation().map(known -> known.factsOf(node).keys()).orElse(0L);
     }
 
     private List<String> evidence(Finding finding, FindingWords words, Diagnosis diagnosis) {

@@ -112,11 +112,8 @@ final class HostFigures {
 
     private Phrase state(HostStatus host) {
         if (host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED) {
-            long age = Math.max(0, moment.nowMicros() - host.sinceMicros());
             isCounting = true;
-            String time = age < Moment.LOOK_BACK_MICROS
-                    ? words.quantities().roughSeconds(age)
-                    : words.quantities().duration(age / 1_000);
+            String time = words.age(moment.nowMicros() - host.sinceMicros());
             return host.state() == ProcessState.KILLED
                     ? words.phrase(Token.DANGER, "host.off", time)
                     : words.phrase(Token.WARN, "host.paused", time);

@@ -32,6 +32,7 @@ public final class LiveScene {
     private final Moment moment;
     private final SceneWords words;
     private final RecentEvents events;
+    private final ServerActors servers;
     private final Map<NodeId, Actor> actors = new LinkedHashMap<>();
     private final Optional<SlotBar> bar;
     private final Box bounds;
@@ -48,7 +49,7 @@ public final class LiveScene {
         this.moment = moment;
         words = new SceneWords(moment.snapshot(), viewport.language(), viewport.ruler());
         events = new RecentEvents(moment);
-        ServerActors servers = new ServerActors(moment, focus, events, words);
+        servers = new ServerActors(moment, focus, events, words);
         Stream.concat(servers.all().stream(), new SentinelActors(moment, events, words).all().stream())
                 .forEach(actor -> actors.put(actor.id(), actor));
 
@@ -205,7 +206,7 @@ public final class LiveScene {
 
     /** Whether a label counts the seconds. */
     public boolean isCounting() {
-        return hosts.isCounting();
+        return hosts.isCounting() || servers.isCounting();
     }
 
     /** Whether a ribbon swings, so that the scene of the next frame is another one. */

@@ -56,6 +56,8 @@ final class RecentEvents {
         long age = nowMicros - event.timeMicros();
         switch (event) {
             case TraceEvent.ProcessChanged it -> processChanged(it);
+            case TraceEvent.Answering it when it.answers() -> silentSince.remove(it.node());
+            case TraceEvent.Answering it -> silentSince.putIfAbsent(it.node(), it.timeMicros());
             case TraceEvent.FaultInjected it
             when it.fault() instanceof Fault.Cut -> cutSince = OptionalLong.of(it.timeMicros());
             case TraceEvent.Suspected it
@@ -112,7 +114,7 @@ final class RecentEvents {
                 : VERDICTS.getOrDefault(said.event(), server.state());
     }
 
-    /** When a lab killed or paused the node. */
+    /** When a lab killed or paused the node, or it was asked the first question that it did not answer. */
     Optional<Long> silentSince(NodeId node) {
         return Optional.ofNullable(silentSince.get(node));
     }

@@ -1,11 +1,7 @@
 package org.clusterarium.views.scene;
 
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -24,40 +20,34 @@ enum Refusal {
     COMMANDS,
     READ_ONLY;
 
-    /** What INFO proves without the server's settings, so that a replay shows it too. */
-    private static final Map<WriteObstacle, Refusal> PROVEN = new EnumMap<>(Map.of(
-            WriteObstacle.MEMORY, MEMORY,
-            WriteObstacle.REPLICAS, REPLICAS,
-            WriteObstacle.APPEND_ONLY_FILE, DISK,
-            WriteObstacle.PAUSED, PAUSED,
-            WriteObstacle.LOADING, COMMANDS));
-
-    /** The masters that refuse, each with one reason. */
+    /** The masters that refuse, each with one reason. A replay has what polls prove; the story and the timeline tell the same. */
     static Map<NodeId, Refusal> at(Moment moment) {
         Map<NodeId, Refusal> all = new HashMap<>();
         DeploymentSnapshot snapshot = moment.snapshot();
+        snapshot.refusals().forEach((master, obstacle) -> all.put(master, of(obstacle)));
         for (ClusterNode master : snapshot.topology().masters()) {
-            if (snapshot.answers(master.id())) {
-                of(master, snapshot).ifPresent(reason -> all.put(master.id(), reason));
+            if (snapshot.answers(master.id()) && (isUncovered(master, snapshot) || snapshot.isCutOff(master))) {
+                all.put(master.id(), CLUSTER_DOWN);
             }
         }
         moment.findings().forEach(finding -> add(finding, all));
         return all;
     }
 
-    private static Optional<Refusal> of(ClusterNode master, DeploymentSnapshot snapshot) {
-        boolean isUncovered = !snapshot.health().equals(ClusterHealth.UNKNOWN)
+    private static boolean isUncovered(ClusterNode master, DeploymentSnapshot snapshot) {
+        return !snapshot.health().equals(ClusterHealth.UNKNOWN)
                 && !master.slots().isEmpty()
                 && snapshot.health().coveredSlots().and(master.slots()).isEmpty();
-        if (isUncovered || snapshot.isCutOff(master)) {
-            return Optional.of(CLUSTER_DOWN);
-        }
-        Set<WriteObstacle> obstacles =
-                Objects.requireNonNull(snapshot.nodes().get(master.id())).obstacles();
-        return PROVEN.entrySet().stream()
-                .filter(known -> obstacles.contains(known.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    }
+
+    private static Refusal of(WriteObstacle proven) {
+        return switch (proven) {
+            case MEMORY -> MEMORY;
+            case REPLICAS -> REPLICAS;
+            case APPEND_ONLY_FILE -> DISK;
+            case PAUSED -> PAUSED;
+            default -> COMMANDS;
+        };
     }
 
     private static void add(Finding finding, Map<NodeId, Refusal> all) {

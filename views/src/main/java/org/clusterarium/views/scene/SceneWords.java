@@ -44,6 +44,13 @@ final class SceneWords {
         return names.of(node);
     }
 
+    /** For how long something has lasted; tenths of a second only at first. */
+    String age(long micros) {
+        return micros < Moment.LOOK_BACK_MICROS
+                ? quantities.roughSeconds(Math.max(0, micros))
+                : quantities.duration(micros / 1_000);
+    }
+
     Quantities quantities() {
         return quantities;
     }

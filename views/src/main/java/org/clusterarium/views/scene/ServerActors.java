@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -40,6 +41,7 @@ final class ServerActors {
     private final Map<NodeId, Refusal> refusals;
     private final Map<NodeId, Integer> plannedGain = new HashMap<>();
     private final Map<NodeId, Integer> movingGain = new HashMap<>();
+    private boolean isCounting;
 
     ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
         this.moment = moment;
@@ -143,7 +145,7 @@ final class ServerActors {
     }
 
     private Optional<Phrase> trouble(ClusterNode node) {
-        if (rivals.isOutdated(node.id()) || Light.isSplit(snapshot) && node.isMaster() && !isDown(node)) {
+        if (rivals.isOutdated(node.id()) || isSplit(node) && node.isMaster() && !isDown(node)) {
             return Optional.of(words.phrase(Token.DANGER, "note.split"));
         }
         if (snapshot.isCutOff(node)) {
@@ -151,6 +153,14 @@ final class ServerActors {
         }
         return (hasBus() ? verdictOfNodes(node) : verdictOfSentinels(node))
                 .or(() -> Optional.of(node).filter(this::isDown).map(this::silence));
+    }
+
+    /** Without Sentinels, only a check knows whether two masters belong together. */
+    private boolean isSplit(ClusterNode node) {
+        return Light.isSplit(snapshot)
+                || moment.findings().stream()
+                        .anyMatch(finding -> finding instanceof Finding.SplitMasters split
+                                && split.masters().contains(node.id()));
     }
 
     private Optional<Phrase> verdictOfNodes(ClusterNode node) {
@@ -218,8 +228,19 @@ final class ServerActors {
         return switch (status(node).map(NodeStatus::process).orElse(ProcessState.UNKNOWN)) {
             case KILLED -> words.phrase(Token.DANGER, "note.off");
             case PAUSED -> words.phrase(Token.WARN, "note.paused");
-            case RUNNING, UNKNOWN -> words.phrase(Token.WARN, "note.silent");
+            case RUNNING, UNKNOWN ->
+                silentSince(node).map(this::silentFor).orElseGet(() -> words.phrase(Token.WARN, "note.silent"));
         };
+    }
+
+    private Phrase silentFor(long sinceMicros) {
+        isCounting = true;
+        return words.phrase(Token.WARN, "note.silentFor", words.age(moment.nowMicros() - sinceMicros));
+    }
+
+    /** Whether a note of {@link #all} counts the seconds. */
+    boolean isCounting() {
+        return isCounting;
     }
 
     private Optional<Phrase> election(ClusterNode node) {

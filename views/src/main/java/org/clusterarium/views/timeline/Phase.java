@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -34,7 +36,12 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
         PROMOTED(Token.INFO),
         REPAIRED(Token.LINE_STRONG),
         ANSWERS(Token.LINE_STRONG),
-        BACK(Token.OK);
+        BACK(Token.OK),
+        /** The kinds from here on come from {@link Outages}. */
+        SPLIT(Token.DANGER),
+        REFUSED(Token.DANGER),
+        UNSERVED(Token.DANGER),
+        SERVED(Token.OK);
 
         final Token colour;
 
@@ -56,13 +63,19 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
         long begin = Math.min(timeline.startMicros(), endMicros);
         Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
         if (story.isEmpty()) {
-            return List.of(new Phase(Kind.CALM, begin, endMicros));
+            DeploymentSnapshot last = timeline.snapshotAt(endMicros);
+            // slots may have been missing from the first look on
+            boolean lacksSlots = last.topology().has(Capability.SLOTS)
+                    && !last.topology().assignedSlots().isEmpty()
+                    && last.health().coveredSlots().size() < HashSlot.COUNT;
+            return List.of(new Phase(lacksSlots ? Kind.UNSERVED : Kind.CALM, begin, endMicros));
         }
         long start = story.get().startMicros();
         DeploymentSnapshot before = timeline.snapshotAt(start - 1);
         boolean wasHealthy =
                 FailoverStory.lastFault(timeline.events(Long.MIN_VALUE, start)).isEmpty()
                         && !before.nodes().isEmpty()
+                        && before.refusals().isEmpty()
                         && before.nodes().keySet().stream().allMatch(before::answers);
         return of(
                 new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros),
@@ -89,7 +102,7 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
                 phases.add(new Phase(kind, from, last.toMicros));
             });
         }
-        return phases;
+        return Outages.over(phases, steps);
     }
 
     private static boolean isLoss(StoryStep step) {

@@ -282,7 +282,10 @@ public final class TimelineViewModel {
         }
 
         private static long explained(long shownAt, long previousChange, LaneState state, List<Mark> marks) {
-            long earliest = Math.max(previousChange, shownAt - EXPLAINED_WITHIN_MICROS);
+            // a silence may show only after the timeout of the connection
+            long earliest = state.phase() == LaneState.Phase.FAILED
+                    ? previousChange
+                    : Math.max(previousChange, shownAt - EXPLAINED_WITHIN_MICROS);
             for (int i = marks.size() - 1; i >= 0; i--) {
                 Mark mark = marks.get(i);
                 if (mark.timeMicros() <= shownAt

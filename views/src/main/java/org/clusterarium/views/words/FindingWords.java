@@ -89,10 +89,21 @@ public final class FindingWords {
         // with full coverage, a master that is down stops the keys of all masters
         boolean stopsAll = alike.get(0) instanceof Finding.SlotsOfFailedOwner
                 && all.stream().anyMatch(Finding.ClusterDown.class::isInstance);
-        String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : ".brief");
-        return texts.has(key)
-                ? Optional.of(texts.get(key, alike.size(), nodes(Evidence.nodes(alike))))
-                : Optional.empty();
+        boolean stopsWrites = alike.get(0) instanceof Finding.DiskRefused disk && disk.refusesWrites();
+        String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : stopsWrites ? ".brief.outage" : ".brief");
+        List<NodeId> named = Evidence.nodes(alike).stream()
+                .sorted(Comparator.comparing(names))
+                .toList();
+        int last = Math.max(0, named.size() - 1);
+        return Optional.of(key)
+                .filter(texts::has)
+                .map(known -> texts.get(
+                        known,
+                        alike.size(),
+                        nodes(named),
+                        nodes(named.subList(0, last)),
+                        nodes(named.subList(last, named.size())),
+                        named.size()));
     }
 
     /**

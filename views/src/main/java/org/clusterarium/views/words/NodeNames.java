@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -70,6 +71,13 @@ public final class NodeNames {
     public NodeNames with(Map<NodeId, NodeAddress> others) {
         Map<NodeId, String> all = new LinkedHashMap<>(names);
         others.forEach((id, address) -> all.computeIfAbsent(id, unseen -> at(address)));
+        return new NodeNames(all, snapshot);
+    }
+
+    /** The same with the names that nodes had in an earlier snapshot, for those that are gone. */
+    public NodeNames with(DeploymentSnapshot earlier) {
+        Map<NodeId, String> all = new LinkedHashMap<>(of(earlier).names);
+        all.putAll(names);
         return new NodeNames(all, snapshot);
     }
 
@@ -146,6 +154,11 @@ public final class NodeNames {
         return hostName.length() <= LONGEST
                 ? hostName
                 : hostName.substring(0, LONGEST / 2) + "…" + hostName.substring(hostName.length() - LONGEST / 2 + 1);
+    }
+
+    /** The nodes that are named. */
+    public ClusterTopology topology() {
+        return snapshot.topology();
     }
 
     /** Whether the snapshot has this node. */

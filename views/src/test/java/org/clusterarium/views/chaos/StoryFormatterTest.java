@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.SentinelNews;
@@ -22,7 +23,7 @@ class StoryFormatterTest {
     @EnumSource(StoryKind.class)
     void everyStepIsASentenceInBothLanguagesWhateverItsNumbers(StoryKind kind) {
         for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
-            for (int count : new int[] {0, 1, 2, 5_461}) {
+            for (int count : new int[] {0, 1, 2, 3, 4, 5_461}) {
                 StoryStep step = new StoryStep(
                         kind,
                         1,
@@ -32,6 +33,7 @@ class StoryFormatterTest {
                         Optional.of(new Fault.KillHost("host01")),
                         Optional.of(SentinelNews.of("+sdown", "master shop 10.0.0.1 6379")),
                         Optional.of(new StoryStep.Handicap(ReplicaFitness.FIT, ReplicaComparison.DATA)),
+                        Optional.of(WriteObstacle.PROVEN.get(count % WriteObstacle.PROVEN.size())),
                         count,
                         2,
                         7,

@@ -28,7 +28,7 @@ class FindingActionTest {
                                 new SentinelFinding.Dead(master, "main", 3, 2),
                                 new Finding.SlowNode(master, 650),
                                 new Finding.MemoryFull(master, 1))
-                        .map(finding -> FindingAction.of(finding, topology)
+                        .map(finding -> FindingAction.of(finding, topology, node -> 0)
                                 .orElseThrow()
                                 .key()))
                 .containsExactly(

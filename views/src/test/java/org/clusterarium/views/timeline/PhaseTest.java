@@ -75,17 +75,53 @@ class PhaseTest {
                 .containsExactly(new Phase(Kind.BEFORE, 0, 9), new Phase(Kind.SUSPECTED, 9, 20));
     }
 
+    @Test
+    void refusedWritesAndMissingSlotsAreOutagesThoughNoNodeFailed() {
+        Phase whole = new Phase(Kind.HEALTHY, 0, 20);
+
+        assertThat(Phase.of(
+                        whole,
+                        List.of(
+                                step(StoryKind.REFUSES, 2, 0),
+                                step(StoryKind.REFUSES, 3, 0),
+                                step(StoryKind.ACCEPTS, 4, 1),
+                                step(StoryKind.ACCEPTS, 5, 0))))
+                .containsExactly(
+                        new Phase(Kind.HEALTHY, 0, 2), new Phase(Kind.REFUSED, 2, 5), new Phase(Kind.SERVED, 5, 20));
+        assertThat(Phase.of(whole, List.of(step(StoryKind.SLOTS_LOST, 2, 16_383))))
+                .containsExactly(new Phase(Kind.HEALTHY, 0, 2), new Phase(Kind.UNSERVED, 2, 20));
+    }
+
+    @Test
+    void aPromotionDoesNotHideThatOtherSlotsAreStillAway() {
+        List<StoryStep> steps =
+                List.of(step(StoryKind.SILENT, 1, 0), step(StoryKind.SLOTS_LOST, 1, 0), step(StoryKind.PROMOTED, 5, 0));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, HOUR), steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.SILENT, Kind.PROMOTED, Kind.UNSERVED);
+    }
+
     private static StoryStep said(String event, String text, long micros) {
+        return step(StoryKind.SENTINEL_EVENT, micros, 0, Optional.of(SentinelNews.of(event, text)));
+    }
+
+    private static StoryStep step(StoryKind kind, long micros, int count) {
+        return step(kind, micros, count, Optional.empty());
+    }
+
+    private static StoryStep step(StoryKind kind, long micros, int count, Optional<SentinelNews> news) {
         return new StoryStep(
-                StoryKind.SENTINEL_EVENT,
+                kind,
                 micros,
                 micros,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(SentinelNews.of(event, text)),
+                news,
                 Optional.empty(),
-                0,
+                Optional.empty(),
+                count,
                 0,
                 0,
                 0);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.clusterarium.app.operation.preflight.Preflight;
 import org.clusterarium.app.operation.preflight.Rights;
 import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
 import org.clusterarium.app.operation.step.StepContext;
+import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.operation.AtomicMove;
@@ -52,6 +54,7 @@ public final class OperationRun implements AutoCloseable {
     private final JournalFile journal;
     private final RunnerOptions options;
     private final RunProgress progress;
+    private final Map<MoveCheck, Integer> openChecks = new LinkedHashMap<>();
     private volatile OperationState state;
     private volatile @Nullable OperationRunner runner;
     private volatile OperationPace pace;
@@ -294,7 +297,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     private Attempt attempt(StepContext steps, Go go) {
-        OperationRunner one = new OperationRunner(steps, journal, state, progress);
+        OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         one.pace(pace);
         progress.begins();
         runner = one;

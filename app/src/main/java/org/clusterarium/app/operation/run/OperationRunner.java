@@ -2,11 +2,16 @@ package org.clusterarium.app.operation.run;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.OperationContext;
@@ -14,6 +19,7 @@ import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.step.Step;
 import org.clusterarium.app.operation.step.StepContext;
+import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ReadBack;
 import org.clusterarium.app.operation.verify.ServerReader;
 import org.clusterarium.model.operation.Operation.OperationStep;
@@ -46,6 +52,10 @@ public final class OperationRunner {
 
     private final Map<Integer, ReadBack> readBacks = new TreeMap<>();
 
+    /** Checks for which a server was away or behind, with the numbers of their steps. */
+    private final Map<MoveCheck, Integer> openChecks;
+
+    private final Set<Integer> checkedAgain = new HashSet<>();
     private final int allSlots;
 
     private OperationState state;
@@ -86,10 +96,18 @@ public final class OperationRunner {
                 new StepContext(context, state.operation().plan(), now, ServerCapabilities.LEAST, options),
                 journal,
                 state,
-                listener);
+                listener,
+                new LinkedHashMap<>());
     }
 
-    OperationRunner(StepContext context, JournalFile journal, OperationState state, OperationListener listener) {
+    /** @param openChecks shared by all attempts of the operation */
+    OperationRunner(
+            StepContext context,
+            JournalFile journal,
+            OperationState state,
+            OperationListener listener,
+            Map<MoveCheck, Integer> openChecks) {
+        this.openChecks = openChecks;
         this.context = context;
         this.allSlots = context.plan().movedSlots().size();
         this.journal = journal;
@@ -144,7 +162,26 @@ public final class OperationRunner {
                 .mapToInt(OperationRunner::slots)
                 .sum();
         note(new OperationEvent.Resume());
+        for (MoveCheck check : List.copyOf(openChecks.keySet())) {
+            repeat(check, Objects.requireNonNull(openChecks.get(check)));
+        }
         return run();
+    }
+
+    /** In a simulation, time passes only while this thread works. So another one waits for the answers. */
+    private void repeat(MoveCheck check, int step) throws IOException {
+        ClusterTopology before = state.operation().before();
+        CompletableFuture<List<Verification>> results =
+                CompletableFuture.supplyAsync(() -> context.repeat(check, before), Thread::startVirtualThread);
+        var unused = results.handle((found, failure) -> inbox.add(() -> {}));
+        while (!results.isDone()) {
+            work();
+        }
+        results.join().forEach(result -> verified(step, result));
+        checkedAgain.add(step);
+        if (!check.isWorthRepeating()) {
+            openChecks.remove(check);
+        }
     }
 
     /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
@@ -242,9 +279,9 @@ public final class OperationRunner {
         return false;
     }
 
-    /** The recovery has found the result in the views of the nodes. These tell nothing about keys. */
-    private static Verification foundDone(OperationStep step) {
-        return step.move().isPresent()
+    /** The recovery has found the result in the views of the nodes. These tell nothing about keys, but a repeated check does. */
+    private Verification foundDone(OperationStep step) {
+        return step.move().isPresent() && !checkedAgain.contains(step.number())
                 ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
                 : Verification.passed(PlanObstacle.CHECKED_VIEWS);
     }
@@ -307,6 +344,7 @@ public final class OperationRunner {
         partly.merge(number, step.doneSlots(), Integer::sum);
         movedKeys += step.movedKeys();
         foundKeys += step.foundKeys();
+        step.openChecks().forEach(check -> openChecks.put(check, number));
         step.verifications().forEach(result -> verified(number, result));
         Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
                 .filter(any -> step.isComplete())

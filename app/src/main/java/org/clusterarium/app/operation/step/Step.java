@@ -2,6 +2,7 @@ package org.clusterarium.app.operation.step;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanStep;
@@ -106,6 +107,11 @@ public interface Step {
 
     /** What it has found out since the last call, for the journal. */
     default List<OperationEvent.Noted> takeNotes() {
+        return List.of();
+    }
+
+    /** Its checks that a later attempt should repeat, when it has ended. */
+    default List<MoveCheck> openChecks() {
         return List.of();
     }
 

@@ -16,12 +16,15 @@ import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.Throttle;
+import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ServerReader;
 import org.clusterarium.app.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -135,6 +138,13 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    /** Repeats a check of an earlier attempt, at the successor of its target if there is one. Blocks; any thread. */
+    public List<Verification> repeat(MoveCheck check, ClusterTopology before) {
+        NodeId target =
+                Successor.of(check.target(), before, now).map(ClusterNode::id).orElse(check.target());
+        return check.again(target, replicasOf(target), behind);
     }
 
     /** Those that should answer. */

@@ -27,6 +27,7 @@ final class VerifiedMoveStep extends NodeStep {
     private final SlotMove move;
     private final ServerReader reader;
     private final List<Verification> results = new ArrayList<>();
+    private final List<MoveCheck> checks = new ArrayList<>();
     private final List<Step> parts = new ArrayList<>();
     /** Completes when the last part has ended. */
     private CompletableFuture<Step> partEnded = new CompletableFuture<>();
@@ -148,6 +149,7 @@ final class VerifiedMoveStep extends NodeStep {
         context().inbox().execute(() -> start(part(slots), ended));
         Step part = ended.join();
         List<Verification> found = check.after(part.isComplete());
+        context().inbox().execute(() -> checks.add(check));
         List<Verification> evicted = evictions(check);
         // an eviction explains missing keys and a full memory, so it is named first
         note(
@@ -210,6 +212,11 @@ final class VerifiedMoveStep extends NodeStep {
     @Override
     public List<Verification> verifications() {
         return results;
+    }
+
+    @Override
+    public List<MoveCheck> openChecks() {
+        return checks.stream().filter(MoveCheck::isWorthRepeating).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.clusterarium.app.operation.verify;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,14 @@ public final class MoveCheck {
     private static final long FIRST_PART_KEYS = 50;
 
     private final ServerReader reader;
-    private final SlotMove move;
+    private SlotMove move;
     private final int databases;
     private final Map<SlotPlace, Long> counts = new LinkedHashMap<>();
     private KeySample sample = new KeySample(List.of());
     private @Nullable RefusedCommands refusals;
+    private Set<NodeId> behind = new HashSet<>();
+    private List<Verification> latest = List.of();
+    private boolean wasComplete;
     private long expiredBefore;
     private Optional<Verification> unprepared = Optional.empty();
 
@@ -90,6 +94,7 @@ public final class MoveCheck {
      * @param behind replicas that an earlier check has waited for in vain; the check adds to them
      */
     public void begin(List<NodeId> replicas, Set<NodeId> behind) {
+        this.behind = behind;
         prepare(() -> {
             refusals = new RefusedCommands(reader, move.target(), mayHaveKeys() ? replicas : List.of(), behind);
             if (!counts.isEmpty()) {
@@ -149,11 +154,55 @@ public final class MoveCheck {
         }));
         RefusedCommands counters = refusals;
         if (counters != null && mayHaveKeys()) {
-            results.add(ServerReader.attempt(() -> counters.check()
+            results.add(ServerReader.attempt(() -> counters.check(behind)
                     .filter(any -> isComplete || hasBegunAtTarget())
                     .orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
         }
+        latest = results;
+        wasComplete = isComplete;
         return results;
+    }
+
+    /** Whether a server was away or behind at the latest check. */
+    public boolean isWorthRepeating() {
+        return latest.stream().anyMatch(Verification::isWorthRepeating);
+    }
+
+    /** The master that got the slots. */
+    public NodeId target() {
+        return move.target();
+    }
+
+    /**
+     * Repeats those parts of {@link #after} for which a server was away or behind. Clients may have deleted keys since, so missing keys are only a doubt.
+     *
+     * @param target the master that has the place of the target now
+     * @param replicas of that master
+     * @param stillBehind as for {@link #begin}
+     * @return for each such part {@link Verification#repeated} and its new result
+     */
+    public List<Verification> again(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
+        behind = stillBehind;
+        if (!target.equals(move.target())) {
+            move = new SlotMove(move.source(), target, move.slots());
+            prepare(() -> refusals = new RefusedCommands(reader, target, replicas, behind));
+        }
+        List<Verification> earlier = latest;
+        List<Verification> now = after(wasComplete);
+        List<Integer> parts = IntStream.range(0, earlier.size())
+                .filter(part -> earlier.get(part).isWorthRepeating())
+                .boxed()
+                .toList();
+        return Stream.concat(
+                        parts.stream().map(earlier::get).map(Verification::repeated),
+                        parts.stream().map(now::get).map(MoveCheck::atMostDoubt))
+                .toList();
+    }
+
+    private static Verification atMostDoubt(Verification result) {
+        return result.outcome() == Verification.Outcome.FAILED
+                ? new Verification(Verification.Outcome.UNVERIFIED, result.what())
+                : result;
     }
 
     /** Valkey gives a migration up if its target refuses a command. The source then keeps all keys, so that refusal is no loss. */

@@ -53,13 +53,18 @@ public final class RefusedCommands {
 
     /** Reads the counters again, when the replicas have all that the master has now. Empty for servers before 6.0, which have no counter. */
     Optional<Verification> check() {
+        return check(behind);
+    }
+
+    /** @param behind replicas that are not waited for; the check adds to them */
+    Optional<Verification> check(Set<NodeId> behind) {
         InfoReply now = reader.info(reader.routes().addressOf(master));
         if (now.number(COUNTER).isEmpty()) {
             return Optional.empty();
         }
         Verification result = compare(master, masterBefore, now);
         for (Map.Entry<NodeId, InfoReply> replica : replicasBefore.entrySet()) {
-            result = result.or(caughtUp(replica.getKey(), now)
+            result = result.or(caughtUp(replica.getKey(), now, behind)
                     .map(info -> compare(replica.getKey(), replica.getValue(), info))
                     .orElse(Verification.unverified(PlanObstacle.CHECK_REPLICA_BEHIND, replica.getKey())));
         }
@@ -77,7 +82,7 @@ public final class RefusedCommands {
                 : Verification.passed(PlanObstacle.CHECKED_REPLICAS);
     }
 
-    private Optional<InfoReply> caughtUp(NodeId replica, InfoReply ofMaster) {
+    private Optional<InfoReply> caughtUp(NodeId replica, InfoReply ofMaster, Set<NodeId> behind) {
         Optional<InfoReply> info = behind.contains(replica)
                 ? Optional.empty()
                 : awaitReplica(reader.gateway(), reader.routes().addressOf(replica), ofMaster);

@@ -59,6 +59,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile Supplier<String> name;
+    private long coverageMicros;
 
     /**
      * What a deployment is apart from its nodes.
@@ -93,6 +94,10 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         this.gateway = gateway;
         this.nowMicros = nowMicros;
         this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
+        if (identity.kind() == DeploymentKind.REMOTE) {
+            // a lab knows which of its nodes are paused
+            poller.noticeHangs();
+        }
         this.polls = new NodePolls(gateway, plan);
         this.vitals = () -> polls.vitals(latest);
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
@@ -265,12 +270,15 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         DeploymentSnapshot linked = polled.withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
-                ? ChangeDetector.between(latest, snapshot)
+                ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);
         changes.forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
-            timeline.append(new TraceEvent.CoverageChanged(snapshot.timeMicros(), covered));
+            // slots fall silent with their master, which may have been before this poll
+            long since = changes.stream().mapToLong(TraceEvent::timeMicros).reduce(snapshot.timeMicros(), Math::min);
+            coverageMicros = Math.max(coverageMicros, since);
+            timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));
         }
         timeline.append(snapshot);
         latest = snapshot;

@@ -54,6 +54,9 @@ public final class TopologyPoller implements AutoCloseable {
     /** After a change, polls keep their pace for so long: more changes usually follow. */
     private static final long UNREST_MICROS = 15_000_000;
 
+    /** If a round ends so much later than it should, this program was held up, and answers may wait to be read. */
+    private static final long HELD_UP_MICROS = 200_000;
+
     private static final int LARGEST_CLUSTER = 1000;
 
     private final NodeReader reader;
@@ -64,6 +67,8 @@ public final class TopologyPoller implements AutoCloseable {
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private final Map<NodeAddress, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
     private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> sinceMicros = new ConcurrentHashMap<>();
+    private final AnswerDeadlines deadlines = new AnswerDeadlines();
     private final PollTurns turns = new PollTurns();
     private final OwnViews views = new OwnViews(Map.of());
     private final Heartbeat heartbeat;
@@ -72,6 +77,7 @@ public final class TopologyPoller implements AutoCloseable {
     private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private volatile boolean closed;
     private volatile boolean resting;
+    private volatile boolean noticesHangs;
     private long lastAlarmMicros = Long.MIN_VALUE / 2;
     private long changeMicros;
     private long beatMicros;
@@ -116,6 +122,16 @@ public final class TopologyPoller implements AutoCloseable {
     /** While this says so and all is calm, polls are rare, and heartbeats tell when one is needed. */
     void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
+    }
+
+    /** From now on a node counts as silent when its answer is overdue, not only after the timeout. */
+    void noticeHangs() {
+        noticesHangs = true;
+    }
+
+    /** When each node answered last; for a silent one, when it was asked the first question that it did not answer. */
+    Map<NodeId, Long> sinceMicros() {
+        return sinceMicros;
     }
 
     /** Ends the polling; returns when the last round is over. */
@@ -197,11 +213,16 @@ public final class TopologyPoller implements AutoCloseable {
         underWay.values().removeIf(CompletableFuture::isDone);
         turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
                 .forEach((address, question) -> underWay.computeIfAbsent(address, free -> ask(free, question)));
+        long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(patience);
         CompletableFuture.allOf(underWay.values().toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         underWay.values().removeIf(CompletableFuture::isDone);
-        assemble(nowMicros.getAsLong());
+        long now = nowMicros.getAsLong();
+        if (noticesHangs && now - dueMicros < HELD_UP_MICROS) {
+            deadlines.overdue(latest.keySet(), now).forEach(this::lose);
+        }
+        assemble(now);
     }
 
     private void assemble(long timeMicros) {
@@ -216,12 +237,27 @@ public final class TopologyPoller implements AutoCloseable {
 
     private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {
         NodeObservation before = latest.get(address);
+        long askedMicros = nowMicros.getAsLong();
+        deadlines.asked(address, askedMicros);
         return (question == PollTurns.Question.SIGN && before != null
                         ? reader.readFigures(address, before)
                         : reader.read(address, Optional.ofNullable(before)))
-                .thenAccept(answer -> answer.ifPresentOrElse(
-                        observation -> latest.put(address, observation), () -> latest.remove(address)))
+                .thenAccept(answer -> {
+                    deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
+                    answer.ifPresentOrElse(observation -> hear(address, observation), () -> lose(address, askedMicros));
+                })
                 .toCompletableFuture();
+    }
+
+    private void hear(NodeAddress address, NodeObservation answer) {
+        answer.id().ifPresent(id -> sinceMicros.put(id, answer.timeMicros()));
+        latest.put(address, answer);
+    }
+
+    private void lose(NodeAddress address, long askedMicros) {
+        Optional.ofNullable(latest.remove(address))
+                .flatMap(NodeObservation::id)
+                .ifPresent(id -> sinceMicros.put(id, askedMicros));
     }
 
     /** The seeds, and where the nodes of the last snapshot announce themselves unless they are already known by another address. */
@@ -245,7 +281,8 @@ public final class TopologyPoller implements AutoCloseable {
         boolean alarm = !now.health().ok()
                 || now.health().coveredSlots().size()
                         < now.topology().assignedSlots().size();
-        if (alarm) {
+        // the next round decides whether a late node hangs
+        if (alarm || noticesHangs && deadlines.isAnyLate(latest.keySet(), nowMicros.getAsLong())) {
             lastAlarmMicros = now.timeMicros();
         }
         boolean aftermath = now.timeMicros() - lastAlarmMicros < TimeUnit.NANOSECONDS.toMicros(AFTERMATH.toNanos());

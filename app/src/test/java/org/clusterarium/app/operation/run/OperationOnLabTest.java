@@ -44,12 +44,15 @@ import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The work of a DBA, on the Java nodes of a lab, real or simulated, while the probe writes. */
 class OperationOnLabTest {
@@ -111,6 +114,37 @@ class OperationOnLabTest {
 
             assertThat(done(operations.left())).isEmpty();
         }
+    }
+
+    /** With a replica, the move goes on by itself at the successor. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aMoveWhoseTargetWasAwayIsCheckedAgain(int replicas) {
+        VirtualLab.Options three = new VirtualLab.Options("test", new LabOptions(3, 3, replicas, 7_000, 1_000), 17);
+        try (SimulatedSession session = SimulatedSession.start(three, OperationOnLabTest::work)) {
+            VirtualLab lab = done(session.lab());
+            Operations operations = lab.operations().orElseThrow();
+            NodeId target = picture(operations).topology().masters().getFirst().id();
+            done(operations.start(reshard(operations, 200), new OperationPace(0, 10)));
+            Eventually.isTrue("some have moved", () -> well(operations).doneSlots() > 0);
+            done(lab.inject(new Fault.KillNode(target)));
+            operations.setPace(OperationPace.FULL);
+            if (replicas == 0) {
+                Eventually.isTrue("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
+                assertThat(state(operations).doubts()).isNotEmpty();
+                done(lab.inject(new Fault.BootNode(target)));
+                Eventually.isTrue(
+                        "it is back", () -> lab.latest().health().coveredSlots().equals(SlotSet.ALL));
+                operations.resume();
+            }
+            Eventually.isTrue("it is done", () -> state(operations).phase() == OperationPhase.DONE);
+
+            assertThat(state(operations).doubts()).isEmpty();
+        }
+    }
+
+    private static OperationState state(Operations operations) {
+        return operations.current().orElseThrow().state();
     }
 
     private static Plan reshard(Operations operations, int slots) {

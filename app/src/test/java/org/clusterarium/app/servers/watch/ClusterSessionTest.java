@@ -2,6 +2,7 @@ package org.clusterarium.app.servers.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +128,29 @@ class ClusterSessionTest {
             session.callIt(name::get);
             name.set("三台主机");
             assertThat(session.name()).isEqualTo("三台主机");
+        }
+    }
+
+    @Test
+    void aServerThatHangsIsSilentFromItsFirstUnansweredQuestionLongBeforeTheTimeout() {
+        GatewayLimits patient = GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofHours(1));
+        try (RealCluster servers = RealCluster.start(2, 0, "--cluster-node-timeout", "600000");
+                ClusterSession session = observe(
+                        servers.server(1).address(),
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, patient))) {
+            Eventually.isTrue("the cluster is whole", () -> isWhole(session.latest()));
+            NodeId hung = nodeAt(session.latest(), servers.server(0).address()).id();
+
+            servers.send(0, "CLIENT", "PAUSE", "600000", "ALL");
+            Eventually.isTrue("it is silent", () -> !session.latest().answers(hung));
+
+            long start = FailoverStory.latest(session.timeline(), Long.MAX_VALUE)
+                    .orElseThrow()
+                    .startMicros();
+            assertThat(session.timeline().snapshotAt(start + 900_000).answers(hung))
+                    .as("the story begins before a snapshot shows the silence")
+                    .isTrue();
+            servers.server(0).kill();
         }
     }
 

@@ -98,7 +98,7 @@ final class PageStory {
                 .filter(step -> switch (step.kind()) {
                     // other steps say the same: slots that are online again, and nodes that are back
                     case CLUSTER_UP, FAIL_CLEARED, SYNCHRONISED_FULLY, SYNCHRONISED_PARTIALLY -> false;
-                    case NO_MAJORITY, NO_REPLICA -> false;
+                    case NO_MAJORITY, NO_REPLICA, REFUSES, ACCEPTS, SPLIT_BRAIN -> false;
                     // too much for a newcomer; the sentence under the picture tells them
                     case SENTINEL_EVENT, TOO_FEW_SENTINELS, NOT_CHOSEN -> false;
                     // nodes without a majority refuse everything; those that miss slots are told of by the slots

@@ -1,0 +1,43 @@
+package org.clusterarium.model.observe;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** INFO tells how many replicas are up to date, but not how many a master needs for writes. This asks the masters that need some. Thread-safe. */
+final class WantedReplicas {
+    private static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", NodeInfo.WANTED_REPLICAS);
+
+    private final ClusterGateway gateway;
+    private final Map<NodeAddress, Long> wanted = new ConcurrentHashMap<>();
+    /** Each refusal goes into the ACL log of the server. */
+    private final Set<NodeAddress> forbidden = ConcurrentHashMap.newKeySet();
+
+    WantedReplicas(ClusterGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** The figures with the number that the server told at the poll before. Asks again, and does not wait. */
+    InfoReply addTo(InfoReply figures, NodeAddress server) {
+        if (figures.number("min_slaves_good_slaves").orElse(0) == 0 || forbidden.contains(server)) {
+            wanted.remove(server);
+            return figures;
+        }
+        Map<String, String> fields = new LinkedHashMap<>(figures.fields());
+        fields.put(NodeInfo.WANTED_REPLICAS, wanted.getOrDefault(server, 1L).toString());
+        gateway.send(server, QUESTION).thenAccept(reply -> {
+            reply.parameter().ifPresent(number -> wanted.put(server, number));
+            if (reply instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
+                forbidden.add(server);
+            }
+        });
+        return new InfoReply(fields);
+    }
+}

@@ -1,0 +1,46 @@
+package org.clusterarium.model.trace;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.NodeId;
+
+/** The part of a story about masters that answer, but refuse writes. */
+final class RefusalStory {
+    private final Timeline timeline;
+    private final Map<NodeId, WriteObstacle> refusing = new HashMap<>();
+
+    RefusalStory(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    /** Empty if the event is no news. */
+    Optional<StoryStepBuilder> of(TraceEvent.Refusing event) {
+        NodeId master = event.master();
+        if (event.reason().isEmpty()) {
+            return Optional.ofNullable(refusing.remove(master)).map(ended -> end(event));
+        }
+        return event.reason()
+                .filter(reason -> refusing.put(master, reason) != reason)
+                .map(reason -> new StoryStepBuilder(StoryKind.REFUSES, event)
+                        .subject(master)
+                        .obstacle(reason));
+    }
+
+    private StoryStepBuilder end(TraceEvent.Refusing event) {
+        DeploymentSnapshot then = timeline.snapshotAt(event.timeMicros());
+        StoryStepBuilder step = new StoryStepBuilder(StoryKind.ACCEPTS, event).count(refusing.size(), 0);
+        return then.topology()
+                .node(event.master())
+                .filter(master -> then.answers(master.id()) && then.topology().isServing(master))
+                .map(master -> step.subject(master.id()))
+                .orElse(step);
+    }
+
+    /** Whether a master refuses writes after the events so far. */
+    boolean lasts() {
+        return !refusing.isEmpty();
+    }
+}

@@ -1,0 +1,185 @@
+package org.clusterarium.views.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.SplitBrain;
+import org.clusterarium.views.chaos.StoryFormatter;
+import org.clusterarium.views.chaos.StorySentence;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.wizard.catalog.WizardKind;
+import org.clusterarium.views.words.NodeNames;
+import org.junit.jupiter.api.Test;
+
+/** A master and its replica, without Sentinels. */
+class PlainPairTest {
+    private static final NodeAddress FIRST = new NodeAddress("10.0.0.1", 6_379, 0);
+    private static final NodeAddress SECOND = new NodeAddress("10.0.0.2", 6_379, 0);
+    private static final ClusterNode MASTER = server(FIRST, Optional.empty());
+    private static final ClusterNode REPLICA = server(SECOND, Optional.of(MASTER.id()));
+    private static final ClusterNode PROMOTED = server(SECOND, Optional.empty());
+    private static final Finding SPLIT = new Finding.SplitMasters(List.of(MASTER.id(), PROMOTED.id()));
+
+    private final RecordedTimeline timeline = new RecordedTimeline();
+
+    private static ClusterNode server(NodeAddress address, Optional<NodeId> master) {
+        NodeFlag role = master.isEmpty() ? NodeFlag.MASTER : NodeFlag.REPLICA;
+        return ClusterNode.of(AddressId.of(address), address, role, master, SlotSet.EMPTY);
+    }
+
+    private static DeploymentSnapshot at(long micros, ClusterNode... servers) {
+        Map<NodeId, NodeStatus> answers = new LinkedHashMap<>();
+        for (ClusterNode server : servers) {
+            answers.put(
+                    server.id(),
+                    new NodeStatus(
+                            server.id(),
+                            ProcessState.UNKNOWN,
+                            true,
+                            micros,
+                            0,
+                            0,
+                            0,
+                            0,
+                            OptionalLong.empty(),
+                            true,
+                            "",
+                            false));
+        }
+        return new DeploymentSnapshot(
+                micros,
+                new ClusterTopology(Shape.REPLICATION, List.of(servers)),
+                List.of(),
+                answers,
+                ClusterHealth.UNKNOWN,
+                ProbeReport.NONE);
+    }
+
+    private List<String> story(DeploymentSnapshot... polls) {
+        DeploymentSnapshot last = DeploymentSnapshot.EMPTY;
+        for (DeploymentSnapshot poll : polls) {
+            ChangeDetector.between(last, poll).forEach(timeline::append);
+            timeline.append(poll);
+            last = poll;
+        }
+        return new StoryFormatter(Locale.ENGLISH)
+                .sentences(FailoverStory.latest(timeline, last.timeMicros()), last, timeline).stream()
+                        .map(StorySentence::text)
+                        .toList();
+    }
+
+    @Test
+    void storyHeadlineAndPictureNameASplitBrain() {
+        String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
+        DeploymentSnapshot split = at(2, MASTER, PROMOTED);
+        Standing standing = new Standing(
+                Health.of(List.of(SPLIT), Health.Circumstances.USUAL), Allowance.NONE, false, OptionalLong.empty());
+        Moment moment = new Moment(
+                split,
+                2,
+                List.of(),
+                LastingFaults.NONE,
+                ShardNumbering.EMPTY,
+                Set.of(),
+                false,
+                List.of(SPLIT),
+                OptionalLong.empty(),
+                List.of());
+        Viewport screen = new Viewport(1280, 520, Locale.ENGLISH, (text, face) -> text.length() * face.size(), false);
+
+        assertThat(story(at(1, MASTER, REPLICA), split)).containsExactly(sentence);
+        assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(split)))
+                .isEqualTo(sentence);
+        assertThat(new LiveScene(moment, Focus.NONE, screen).actors())
+                .extracting(actor -> actor.note().text())
+                .containsExactly("split brain", "split brain");
+    }
+
+    @Test
+    void anOldMasterThatComesBackBesideItsSuccessorIsASplitBrain() {
+        DeploymentSnapshot away = at(2, PROMOTED);
+        Map<NodeId, NodeStatus> answers = new LinkedHashMap<>(away.nodes());
+        answers.put(
+                MASTER.id(),
+                new NodeStatus(
+                        MASTER.id(),
+                        ProcessState.UNKNOWN,
+                        false,
+                        1,
+                        0,
+                        0,
+                        0,
+                        0,
+                        OptionalLong.empty(),
+                        false,
+                        "",
+                        false));
+        DeploymentSnapshot back = at(3, MASTER, PROMOTED);
+        DeploymentSnapshot replaced =
+                new DeploymentSnapshot(2, back.topology(), List.of(), answers, away.health(), away.probe());
+        List<NodeId> both = List.of(MASTER.id(), PROMOTED.id());
+        assertThat(SplitBrain.isAmong(both, back, timeline)).as("strangers").isFalse();
+
+        assertThat(story(at(1, MASTER, REPLICA), replaced, back))
+                .last()
+                .asString()
+                .startsWith("Split brain");
+        assertThat(SplitBrain.isAmong(both, replaced, timeline)).isFalse();
+        assertThat(SplitBrain.isAmong(both, back, timeline)).isTrue();
+    }
+
+    @Test
+    void aServerThatIsGoneKeepsItsNameInTheStory() {
+        assertThat(story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER)))
+                .singleElement()
+                .asString()
+                .contains("10.0.0.2:6379");
+    }
+
+    @Test
+    void aDeadMasterAndASplitBrainHaveAButton() {
+        assertThat(FindingAction.of(
+                        new Finding.NoMaster(List.of(REPLICA.id())),
+                        at(1, MASTER, REPLICA).topology(),
+                        node -> 0))
+                .contains(new FindingAction(
+                        Optional.of(WizardKind.FAILOVER), Optional.of(MASTER.id()), "", "action.FAILOVER"));
+        assertThat(FindingAction.of(
+                        SPLIT, at(1, MASTER, PROMOTED).topology(), node -> node.equals(MASTER.id()) ? 100 : 0))
+                .as("the emptier master follows")
+                .contains(new FindingAction(
+                        Optional.of(WizardKind.REPLICATE), Optional.of(PROMOTED.id()), "", "action.follow"));
+    }
+}
