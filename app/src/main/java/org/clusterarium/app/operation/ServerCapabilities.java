@@ -28,6 +28,7 @@ import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion.Product;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -57,6 +58,9 @@ public final class ServerCapabilities {
 
     /** Every time that slots change hands all nodes write it to their disks, and let their clients wait. */
     private static final int RELAYED_PER_STEP = 256;
+
+    /** A small lab spends more time on each step and each wave than on their keys. */
+    private static final int LAB_SLOTS_PER_STEP = 1_024;
 
     /** A node with less memory in use holds no key that MIGRATE would not bring over within its first timeout. */
     private static final long LARGE_BYTES = 64 << 20;
@@ -451,12 +455,26 @@ public final class ServerCapabilities {
 
     /** How many slots a step should have at most. */
     public int slotsPerStep() {
+        if (isSmallLab()) {
+            return LAB_SLOTS_PER_STEP;
+        }
         return anyMovesByItself() ? SLOTS_PER_TASK : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
     }
 
     /** How many slots of a move are open at once: those that are relayed are so for milliseconds. A person may wish for fewer than usual. */
     public int openSlots(SlotMove move, int wanted) {
-        return canRelay(move) && wanted >= RunnerOptions.DEFAULT.openSlots() ? RELAYED_PER_STEP : wanted;
+        int most = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
+        return wanted >= RunnerOptions.DEFAULT.openSlots() ? most : wanted;
+    }
+
+    /** Whether all servers are Java nodes with so little data that a large wave is soon closed again. */
+    private boolean isSmallLab() {
+        return !said.isEmpty()
+                && said.values().stream()
+                        .allMatch(server -> server.usedBytes() < LARGE_BYTES
+                                && server.version()
+                                        .filter(version -> version.product() == Product.CLUSTERARIUM)
+                                        .isPresent());
     }
 
     /** How many moves run beside each other: a server with CLUSTER MIGRATION takes part in one only. */

@@ -45,9 +45,11 @@ class ServerCapabilitiesTest {
     /** Valkey with 16 databases whose nodes send each other keys by TLS. */
     private static final class Busy implements ClusterGateway {
         private final TroubleKind trouble;
+        private final String info;
         private int silences;
 
-        Busy(TroubleKind trouble, int silences) {
+        Busy(TroubleKind trouble, int silences, String info) {
+            this.info = info;
             this.trouble = trouble;
             this.silences = silences;
         }
@@ -71,9 +73,10 @@ class ServerCapabilitiesTest {
             return sendAll(node, List.of(command)).thenApply(replies -> replies.get(0));
         }
 
-        private static NodeReply answer(NodeCommand command) {
+        private NodeReply answer(NodeCommand command) {
             String last = new String(command.arguments().get(command.arguments().size() - 1), StandardCharsets.UTF_8);
             return switch (last) {
+                case "INFO" -> NodeReply.Text.of(info);
                 case "tls-cluster" -> pairs(last, "yes");
                 case "cluster-databases" -> pairs(last, "16");
                 case "tls-port" -> pairs(last, "6390");
@@ -94,7 +97,7 @@ class ServerCapabilitiesTest {
 
     private static ServerCapabilities ask(TroubleKind trouble, int silences) {
         OperationContext context = new OperationContext(
-                new Busy(trouble, silences), SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
+                new Busy(trouble, silences, ""), SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
         return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW);
     }
 
@@ -111,6 +114,28 @@ class ServerCapabilitiesTest {
                             .port())
                     .as("for TLS")
                     .isEqualTo(6390);
+        }
+    }
+
+    private static ServerCapabilities ofServersThatSay(String info) {
+        OperationContext context = new OperationContext(
+                new Busy(TroubleKind.NO_ANSWER, 0, info), SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
+        return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW);
+    }
+
+    @Test
+    void onlyALabWithLittleDataMovesSlotsInLargeWaves() {
+        String real = "redis_version:7.0.15\r\n";
+        String java = real + "clusterarium_version:0.1.0\r\n";
+        int usual = RunnerOptions.DEFAULT.openSlots();
+
+        ServerCapabilities lab = ofServersThatSay(java + "used_memory:1000000\r\n");
+        assertThat(lab.slotsPerStep()).isEqualTo(1_024);
+        assertThat(lab.openSlots(MOVE, usual)).isEqualTo(1_024);
+        assertThat(lab.openSlots(MOVE, 3)).as("the user wants fewer").isEqualTo(3);
+        for (String other : List.of(java + "used_memory:100000000\r\n", real + "used_memory:1000000\r\n")) {
+            assertThat(ofServersThatSay(other).slotsPerStep()).isEqualTo(128);
+            assertThat(ofServersThatSay(other).openSlots(MOVE, usual)).isEqualTo(usual);
         }
     }
 

@@ -114,8 +114,14 @@ public final class ChaosViewModel {
         weather.set(faults.weather());
         isDisplaced.set(!PlacementRepair.displaced(snapshot).isEmpty());
         hosts.set(HostControl.of(snapshot, faults));
-        reportedTick = -1;
-        updateReport();
+        if (!isCoarse()) {
+            reportedTick = -1;
+            updateReport();
+        }
+    }
+
+    private boolean isCoarse() {
+        return moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
     }
 
     private void updateObstacle() {
@@ -124,10 +130,9 @@ public final class ChaosViewModel {
 
     private void updateReport() {
         long now = moment.timeMicros().get();
-        boolean isCoarse =
-                moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
-        long step = isCoarse ? COARSE_TICK_MICROS : TICK_MICROS;
-        long tick = moment.isExact() ? now : now / step * step;
+        // halfway between two scenes of the picture: together they would take longer than a frame
+        long running = isCoarse() ? (now + COARSE_TICK_MICROS / 2) / COARSE_TICK_MICROS : now / TICK_MICROS;
+        long tick = moment.isExact() ? now : running;
         if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || tellsTime(now))) {
             reportedTick = tick;
             reportedMicros = now;
@@ -136,9 +141,10 @@ public final class ChaosViewModel {
         }
     }
 
-    /** Whether the report is another one only because time has gone by since the last one. */
+    /** Whether the report may be another one because time has gone by since the last one. */
     private boolean tellsTime(long now) {
         return !report.get().story().isEmpty()
+                || moment.snapshot().get().timeMicros() > reportedMicros
                 || moment.snapshot().get().probe().outages().stream()
                         .anyMatch(outage -> outage.toMicros().isEmpty())
                 || moment.timeline()

@@ -40,6 +40,12 @@ public final class MomentViewModel {
     /** Among more nodes, elections overlap and their messages have no room for words. */
     private static final int MAX_SLOWED_NODES = 20;
 
+    /** The clock of a simulation of more nodes moves in jerks: to poll them takes longer than many frames. */
+    private static final int MANY_NODES = 100;
+
+    /** By so much wall time the window stays behind such a simulation. */
+    private static final double LAG_MICROS = 500_000;
+
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyLongWrapper timeMicros = new ReadOnlyLongWrapper();
     private final ReadOnlyObjectWrapper<DeploymentSnapshot> snapshot =
@@ -308,11 +314,20 @@ public final class MomentViewModel {
         deployment.get().ifPresent(current -> {
             if (live.get()) {
                 current.clock().ifPresent(time -> playing.set(time.speed() > 0));
-                pass(current.timeline(), current.nowMicros());
+                pass(current.timeline(), present(current, elapsedWallMicros));
             } else if (playing.get()) {
                 advance(current, elapsedWallMicros);
             }
         });
+    }
+
+    /** Behind a large simulation that runs, the moment makes up a part of its lag in each frame. So messages move on during a long step. */
+    private long present(Deployment current, long elapsedWallMicros) {
+        long now = current.nowMicros();
+        boolean isJerky = snapshot.get().nodes().size() > MANY_NODES
+                && current.clock().filter(time -> time.speed() > 0).isPresent();
+        double kept = isJerky && elapsedWallMicros > 0 ? Math.exp(-elapsedWallMicros / LAG_MICROS) : 0;
+        return now - (long) (kept * Math.max(0, now - timeMicros.get()));
     }
 
     private void advance(Deployment current, long elapsedWallMicros) {

@@ -215,7 +215,9 @@ final class WindowContent extends StackPane {
 
     /** Whether the page changes only when servers tell something new. */
     boolean standsStill() {
-        return window.page().get().isAboutSeveral() || deployment != null && deployment.standsStill();
+        return window.page().get().isAboutSeveral()
+                || start().isPresent() && window.moment().unattended().get()
+                || deployment != null && deployment.standsStill();
     }
 
     private Optional<StartPicture> start() {

@@ -104,7 +104,11 @@ public final class WindowViewModel {
         this.windowThread = windowThread;
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
-        health.checkOn(task -> Thread.ofPlatform().daemon().name("health-check").start(task));
+        health.checkOn(task -> Thread.ofPlatform()
+                .daemon()
+                .name("health-check")
+                .priority(Thread.MIN_PRIORITY)
+                .start(task));
         keys = new KeySearchViewModel(moment, windowThread);
         console = new ConsoleViewModel(moment, windowThread);
         keySpace = new KeySpaceViewModel(moment, windowThread);

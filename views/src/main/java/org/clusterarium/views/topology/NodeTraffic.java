@@ -31,11 +31,14 @@ final class NodeTraffic {
         List<BusTraffic> own = new ArrayList<>();
         long first = Math.floorDiv(nowMicros - ParticlePositions.MAX_SHOWN_MICROS, STEP_MICROS) * STEP_MICROS;
         for (long from = first; from <= nowMicros; from += STEP_MICROS) {
-            List<BusTraffic> all = timeline.traffic(from, Math.min(from + STEP_MICROS, nowMicros + 1));
+            List<BusTraffic> all = timeline.traffic(from, from + STEP_MICROS);
             Step step = new Step(timeline, node, from, all.size());
             int[] found = Objects.requireNonNullElseGet(before.get(step), () -> search(all, node));
             places.put(step, found);
-            Arrays.stream(found).mapToObj(all::get).forEach(own::add);
+            Arrays.stream(found)
+                    .mapToObj(all::get)
+                    .filter(one -> one.timeMicros() <= nowMicros)
+                    .forEach(own::add);
         }
         return own;
     }

@@ -2,7 +2,13 @@ package org.clusterarium.views.moment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleSimulation;
@@ -24,6 +30,48 @@ class MomentOfSimulationTest {
         moment.play(SimulationClock.AS_FAST_AS_POSSIBLE);
         assertThat(simulation.speed()).isInfinite();
         assertThat(moment.live().get()).isTrue();
+    }
+
+    @Test
+    void theMomentMovesOnWhileALargeSimulationIsInALongStep() {
+        long start = enlarge();
+        long reached = start + 300_000;
+        simulation.setNow(reached);
+
+        for (int frame = 0; frame < 20; frame++) {
+            long before = moment.timeMicros().get();
+            moment.pulse(30_000);
+            assertThat(moment.timeMicros().get()).isStrictlyBetween(before, reached);
+        }
+
+        moment.togglePlaying();
+        moment.pulse(30_000);
+        assertThat(moment.timeMicros().get()).as("a pause shows the present").isEqualTo(reached);
+    }
+
+    @Test
+    void aSmallSimulationIsShownWithoutLag() {
+        simulation.setNow(SampleDeployment.COVERED);
+        moment.pulse(30_000);
+
+        assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.COVERED);
+    }
+
+    /** Shows a snapshot of 200 nodes, and returns its time. */
+    private long enlarge() {
+        DeploymentSnapshot small = moment.snapshot().get();
+        NodeStatus status = small.nodes().get(SampleDeployment.HOST01_6381);
+        Map<NodeId, NodeStatus> nodes = IntStream.range(0, 200)
+                .boxed()
+                .collect(Collectors.toMap(number -> new NodeId("%040x".formatted(number)), number -> status));
+        long time = SampleDeployment.END + 1;
+        simulation
+                .journal()
+                .append(new DeploymentSnapshot(
+                        time, small.topology(), small.hosts(), nodes, small.health(), small.probe()));
+        simulation.setNow(time);
+        moment.pulse(0);
+        return time;
     }
 
     @Test
