@@ -196,7 +196,8 @@ class WindowViewTest {
         FxStage.onFx(window::switchLanguage);
 
         assertThat(FxStage.onFx(() -> window.language().get())).isEqualTo(Locale.SIMPLIFIED_CHINESE);
-        assertThat(text("#moment-pill")).startsWith("实时");
+        // the votes of the sample's election are still on their way
+        assertThat(text("#moment-pill")).startsWith("慢放");
         assertThat(Stream.of("#section-beliefs", "#section-state", "#slot-map-toggle"))
                 .allMatch(id -> ((ToggleButton) find(id)).isSelected());
         assertThat(window.navigation().slotColour().get()).isEqualTo(Measure.KEYS);

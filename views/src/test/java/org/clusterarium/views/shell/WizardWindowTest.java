@@ -2,6 +2,7 @@ package org.clusterarium.views.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
@@ -127,7 +129,9 @@ class WizardWindowTest {
     @Test
     void everyWizardOfTheMenuOpensAndIsCancelledByItsButton() throws TimeoutException {
         MenuButton menu = (MenuButton) find("#operate-menu");
-        for (MenuItem item : FxStage.onFx(() -> menu.getItems().stream().toList())) {
+        List<MenuItem> wizards = FxStage.onFx(() -> menu.getItems().stream().filter(item -> !(item instanceof SeparatorMenuItem)).toList());
+        assertThat(wizards).hasSizeGreaterThan(5);
+        for (MenuItem item : wizards) {
             FxStage.onFx(item::fire);
             until(() -> find("#wizard").isVisible());
             WaitForAsyncUtils.waitForFxEvents();
