@@ -23,13 +23,17 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp package -DskipTests -pl app -am
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: mvn -B -ntp package -DskipTests -pl app -am "-Dpage.address=$ADDRESS"
+        env:
+          ADDRESS: ${{ steps.pages.outputs.base_url }}
       - run: |
           cp -r app/target/web site
+          cp screenshots/web-page.png site/preview.png
           app/target/dist/bin/clusterarium sim lessons --javascript --out site/lessons-javascript
           app/target/dist/bin/clusterarium sim page --out site/index.html
           app/target/dist/bin/clusterarium sim page --javascript --out site/javascript.html
-      - uses: actions/configure-pages@v5
       - uses: actions/upload-pages-artifact@v3
         with:
           path: site

@@ -14,6 +14,8 @@
     <teavm.version>0.16.0</teavm.version>
     <!-- false with -Dquick and -Prun: compiling for browsers takes a minute. -Dpage.compile=true compiles all the same -->
     <page.compile>true</page.compile>
+    <!-- where the pages are published; without it they have no link to the project -->
+    <page.address/>
   </properties>
 
   <dependencies>
@@ -73,6 +75,7 @@
                 <argument>org.clusterarium.web.build.PageBuild</argument>
                 <argument>${project.basedir}</argument>
                 <argument>${page.compile}</argument>
+                <argument>${page.address}</argument>
               </arguments>
             </configuration>
           </execution>

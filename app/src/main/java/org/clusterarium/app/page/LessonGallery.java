@@ -5,12 +5,24 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.views.lesson.Lesson;
+import org.clusterarium.views.lesson.LessonCatalog;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.SceneSvg;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.theme.WebColours;
 import org.clusterarium.views.words.Messages;
 
 /**
@@ -29,32 +41,33 @@ public record LessonGallery(List<LessonPage> lessons) {
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
             <title>%s – Clusterarium</title>
             <style>
-            :root { --back: #eff2f5; --card: #fff; --line: #d1d9e0; --text: #1f2328; --muted: #59636e; --link: #0860ca; }
-            @media (prefers-color-scheme: dark) {
-              :root { --back: #0d1117; --card: #161b22; --line: #30363d; --text: #e6edf3; --muted: #9198a1; --link: #58a6ff; }
-            }
-            body { max-width: 70rem; margin: auto; padding: 1rem; background: var(--back); color: var(--text); font: 1rem/1.4 "Noto Sans", system-ui, sans-serif; }
+            %s
+            body { max-width: 70rem; margin: auto; padding: 1rem; background: var(--cl-background); color: var(--cl-text); font: 1rem/1.4 "Noto Sans", system-ui, sans-serif; }
             header { display: flex; align-items: center; justify-content: space-between; gap: 1rem; }
             header a { padding: .6rem; white-space: nowrap; }
-            a { color: var(--link); }
-            ol { display: grid; grid-template-columns: repeat(auto-fill, minmax(16rem, 1fr)); gap: .75rem; padding: 0; list-style: none; }
-            li { position: relative; padding: 1rem; border: 1px solid var(--line); border-radius: 8px; background: var(--card); }
-            li:hover { border-color: var(--link); }
+            a { color: var(--cl-accent); }
+            ol { display: grid; grid-template-columns: repeat(auto-fill, minmax(19rem, 1fr)); gap: .75rem; padding: 0; list-style: none; }
+            li { position: relative; padding: 1rem; border: 1px solid var(--cl-line); border-radius: 8px; background: var(--cl-surface); }
+            li:hover { border-color: var(--cl-accent); }
             li a { font-size: 1.125rem; font-weight: 700; text-decoration: none; }
             li a::after { content: ""; position: absolute; inset: 0; }
-            li p { margin: .25rem 0 0; color: var(--muted); }
+            li svg { display: block; width: 100%%; margin-bottom: .5rem; }
+            li p { margin: .25rem 0 0; color: var(--cl-muted); }
             </style>
             </head>
             <body>
-            <header><h1>%2$s</h1><a href="%s" lang="%s">%s</a></header>
+            <header><h1>Clusterarium · %2$s</h1><a href="%s" lang="%s">%s</a></header>
             <main>
             <p>%s</p>
-            <ol>
-            %s</ol>
-            </main>
+            %s</main>
             </body>
             </html>
             """;
+
+    /** Of the scene of each picture, in pixels. */
+    private static final int WIDTH = 480;
+
+    private static final int HEIGHT = 280;
 
     public LessonGallery {
         lessons = List.copyOf(lessons);
@@ -92,32 +105,56 @@ public record LessonGallery(List<LessonPage> lessons) {
                     folder.resolve(lessons.get(i).file()),
                     lessons.get(i).html(kind, lessons.stream().skip(i + 1L).findFirst()));
         }
+        Map<LessonPage, Moment> previews = new IdentityHashMap<>();
+        lessons.forEach(lesson -> previews.put(lesson, lesson.preview()));
         for (Locale language : languages) {
-            AtomicFile.publish(folder.resolve(file(language)), list(language).getBytes(StandardCharsets.UTF_8));
+            AtomicFile.publish(
+                    folder.resolve(file(language)), list(language, previews).getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private String list(Locale language) {
+    private String list(Locale language, Map<LessonPage, Moment> previews) {
         Messages texts = Messages.of(Lesson.class, "Lesson", language);
         Locale other = language.equals(Locale.ENGLISH) ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
         StringBuilder items = new StringBuilder();
-        for (int i = 0; i < lessons.size(); i++) {
-            LessonPage page = lessons.get(i);
-            Lesson lesson = page.in(language);
-            items.append("<li><a href=\"%s\">%s. %s</a><p>%s</p></li>\n"
-                    .formatted(
-                            link(page, language),
-                            i + 1,
-                            lesson.title().replace("&", "&amp;").replace("<", "&lt;"),
-                            texts.get(page.runsInBrowser() ? "gallery.minutes" : "gallery.reading", lesson.minutes())));
-        }
+        lessons.stream()
+                .collect(
+                        Collectors.groupingBy(page -> heading(page, language), LinkedHashMap::new, Collectors.toList()))
+                .forEach((heading, pages) -> {
+                    items.append(heading).append("<ol>\n");
+                    pages.forEach(page -> items.append(item(page, Objects.requireNonNull(previews.get(page)), texts)));
+                    items.append("</ol>\n");
+                });
         return LIST.formatted(
                 language.toLanguageTag(),
                 texts.get("gallery.title"),
+                WebColours.css(),
                 file(other),
                 other.toLanguageTag(),
                 texts.get("gallery.language"),
                 texts.get("gallery.text"),
                 items);
+    }
+
+    /** Empty for a teacher's own lesson. */
+    private static String heading(LessonPage page, Locale language) {
+        return Stream.of(LessonCatalog.Chapter.values())
+                .filter(chapter -> chapter.ids().contains(page.name()))
+                .map(chapter -> "<h2>" + chapter.title(language) + "</h2>\n")
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String item(LessonPage page, Moment preview, Messages texts) {
+        Lesson lesson = page.in(texts.locale());
+        LiveScene scene = new LiveScene(preview, Focus.NONE, new Viewport(WIDTH, HEIGHT, texts.locale(), false, false));
+        return "<li><svg viewBox=\"0 0 %d %d\" aria-hidden=\"true\">%s</svg><a href=\"%s\">%s</a><p>%s</p></li>\n"
+                .formatted(
+                        WIDTH,
+                        HEIGHT,
+                        SceneSvg.of(scene),
+                        link(page, texts.locale()),
+                        lesson.title().replace("&", "&amp;").replace("<", "&lt;"),
+                        texts.get(page.runsInBrowser() ? "gallery.minutes" : "gallery.reading", lesson.minutes()));
     }
 }

@@ -8,12 +8,15 @@ import java.util.Optional;
 import org.clusterarium.app.storage.Json;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.NodeReferences;
+import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualExperiment;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
+import org.clusterarium.views.scene.Moment;
 
 /**
  * A lesson as a {@link WebPage}. Its lab is always simulated there.
@@ -22,6 +25,8 @@ import org.clusterarium.views.lesson.LessonCatalog;
  * @param chinese has the same pages, questions and experiments; the same lesson if there is no translation
  */
 public record LessonPage(String name, Lesson english, Lesson chinese) {
+    private static final int PREVIEW_WRITES = 50;
+    private static final long PREVIEW_MICROS = 30_000_000;
     private static final String PLACE = "<script type=\"application/json\" id=\"course\">";
 
     /** One of {@link LessonCatalog#IDS}. */
@@ -67,6 +72,17 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Its lab right after the first experiment, as the gallery shows it. */
+    Moment preview() {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, scenario().withWrites(PREVIEW_WRITES)));
+        english.pages().stream()
+                .flatMap(page -> page.experiment().stream())
+                .filter(any -> runsInBrowser())
+                .findFirst()
+                .ifPresent(first -> VirtualExperiment.play(first, lab, PREVIEW_MICROS));
+        return Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
+    }
+
     private String withAddresses(String text) {
         return NodeReferences.preview(
                 text, VirtualLab.form(new VirtualLab.Options(name, scenario())), Optional.empty());
@@ -89,6 +105,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
         return switch (block) {
             case Lesson.Prose prose -> new Prose(prose.with(this::withAddresses).html());
             case Lesson.Trial trial -> new Trial(trial.text());
+            case Lesson.Goal goal -> new Goal(goal.text());
             case Lesson.Question question ->
                 new Question(question.choices().stream()
                         .map(one -> new Choice(one.text(), one.isRight()))
@@ -108,6 +125,8 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
     record Prose(String html) {}
 
     record Trial(String experiment) {}
+
+    record Goal(String challenge) {}
 
     record Question(List<Choice> choices) {}
 

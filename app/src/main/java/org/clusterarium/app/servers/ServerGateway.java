@@ -173,6 +173,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new View(CommandPolicy::permitsLook, true, polling);
     }
 
+    /** For a lab that asks its nodes for one key again and again. The commands count as polls. */
+    public ClusterGateway onFollowedKey() {
+        return new View(CommandPolicy::permits, true, direct);
+    }
+
     /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
     @Override
     public ClusterGateway carryingOut() {

@@ -32,6 +32,7 @@ import org.clusterarium.model.lesson.TypedLine;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.Terminal;
@@ -66,6 +67,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
     public void install() {
         window.labs().set(Optional.of(this));
         window.simulations().set(Optional.of(simulations));
+        window.lesson().setJudge(simulations);
     }
 
     RunningLabs running() {
@@ -127,15 +129,22 @@ public final class OwnLabs implements Labs, AutoCloseable {
             return Optional.of(new VirtualTerminal(simulated));
         }
         return deployment.kind() == DeploymentKind.EMBEDDED_LAB
-                ? deployment.lab().map(this::terminal)
+                ? deployment.lab().map(lab -> terminal(lab, deployment.follower()))
                 : Optional.empty();
     }
 
-    private Terminal terminal(Lab lab) {
+    private Terminal terminal(Lab lab, Optional<KeyFollower> follower) {
         LabBorder border = new LabBorder(lab);
+        OneShotClient client = new OneShotClient(border.tunnel());
         return new LabTerminal(
                 border,
-                new OneShotClient(border.tunnel())::send,
+                (node, login, commands) -> {
+                    CompletableFuture<NodeReply> last = new CompletableFuture<>();
+                    follower.ifPresent(known -> known.note(node, commands.getLast(), last));
+                    List<NodeReply> replies = client.send(node, login, commands);
+                    last.complete(replies.getLast());
+                    return replies;
+                },
                 (arguments, environment) -> ownProgram.run(border, arguments, environment));
     }
 

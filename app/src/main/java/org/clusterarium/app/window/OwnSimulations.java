@@ -27,6 +27,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.forecast.Forecast;
+import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -47,13 +48,14 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.twin.Twin;
 import org.clusterarium.simulator.twin.TwinAddresses;
+import org.clusterarium.simulator.virtual.ChallengeJudge;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
 
 /** The simulations of the window: copies of clusters, other futures, and forecasts. */
-final class OwnSimulations implements Simulations {
+final class OwnSimulations implements Simulations, Challenge.Judge {
     /** With a viewer, more writes than one in a millisecond show nothing more, and cost time. */
     private static final int MOST_WATCHED_WRITES = 1_000;
 
@@ -397,6 +399,16 @@ final class OwnSimulations implements Simulations {
             }
         });
         return copy;
+    }
+
+    @Override
+    public CompletionStage<Challenge.Verdict> judge(Challenge challenge, Deployment simulation, long sinceMicros) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Origin now = new Origin(simulation, simulation.nowMicros());
+                    return ChallengeJudge.judge(challenge, scenarioOf(simulation), now, sinceMicros);
+                },
+                task -> Thread.ofPlatform().daemon().name("challenge").start(task));
     }
 
     @Override

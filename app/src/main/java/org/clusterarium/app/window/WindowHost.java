@@ -75,6 +75,7 @@ final class WindowHost {
         stage.fullScreenProperty().subscribe(fills);
         // Esc clears the selection and closes dialogs, so it must not end the full screen too
         stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
+        view.viewModel().presenting().subscribe((before, isPresenting) -> stage.setFullScreen(isPresenting));
         stage.setOnHidden(hidden -> {
             view.dispose();
             closed.countDown();

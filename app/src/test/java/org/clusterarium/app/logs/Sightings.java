@@ -92,6 +92,8 @@ final class Sightings {
             }
             // servers do not log this
             case TraceEvent.Refusing refusal -> false;
+            case TraceEvent.KeyCommand command -> false;
+            case TraceEvent.KeyCopies copies -> false;
             // Sentinels log this only with loglevel verbose
             case TraceEvent.SentinelSaid said -> !said.event().endsWith("role-change");
             // a Sentinel closes the connections of all clients when it changes the role of a server

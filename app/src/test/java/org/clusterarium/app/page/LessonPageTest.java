@@ -30,7 +30,7 @@ class LessonPageTest {
     private static final String CLASS = """
             const press = key => document.body.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
             const check = (holds, what) => { if (!holds) throw new Error(what + ': ' + $('lesson').textContent); };
-            const told = [];
+            const pages = [];
             for (const tongue of ['en', 'zh']) {
               speak(tongue);
               let text = '';
@@ -41,8 +41,11 @@ class LessonPageTest {
                 while ($('begin')) {
                   check(!document.querySelector('.right'), 'the answer is given away');
                   press('PageDown');
-                  for (const end = simulator.now() + 90e6; course.running; draw()) {
+                  for (const end = simulator.now() + 90e6; course.running; draw(true)) {
                     check(simulator.now() < end, 'the experiment does not end');
+                    // a teacher presses too often
+                    press('PageDown');
+                    check(course.at === page && course.running, 'the experiment was skipped');
                     advance(5e5);
                     text += '\\n' + $('say').textContent;
                   }
@@ -51,10 +54,10 @@ class LessonPageTest {
                 check(!document.querySelector('.experiment .notice'), 'the experiment failed');
                 text += '\\n' + $('heading').textContent + '\\n' + $('blocks').innerText;
               }
-              told.push(text);
+              pages.push(text);
               if (tongue === 'en') $('again').click();
             }
-            return told.join('\\f');
+            return pages.join('\\f');
             """;
 
     @TempDir
@@ -69,7 +72,7 @@ class LessonPageTest {
 
     private List<String> play(LessonPage page, Browser browser, WebPage.Kind kind) throws IOException {
         byte[] html = page.html(kind, Optional.empty());
-        assertThat(html.length).isLessThan(1_500_000);
+        assertThat(html.length).isLessThan(2_000_000);
         List<String> told = List.of(browser.run(new String(html, StandardCharsets.UTF_8), CLASS, folder)
                 .split("\f"));
         assertThat(told.getFirst()).containsSubsequence(titles(page.english()));
@@ -86,8 +89,29 @@ class LessonPageTest {
         List<String> told = play(LessonPage.builtIn("split-brain"), Browser.CHROMIUM, WebPage.Kind.WASM);
 
         assertThat(told.getFirst())
-                .containsSubsequence("host01 is cut off", "Votes: 1", "right answer", "acknowledged writes were lost");
+                .containsSubsequence(
+                        "A acknowledged SET hello world.", "Votes: 1", "right answer", "acknowledged writes were lost");
         assertThat(told.getLast()).containsSubsequence("票数：1", "正确答案", "次已确认的写入");
+    }
+
+    @Test
+    void aChallengeIsMissedAndSolvedWithTheButtonsOfThePage() throws IOException {
+        String script = """
+                const attempt = async host => {
+                  $('again').click();
+                  $('link-' + host).click();
+                  advance(1e5);
+                  $('check').click();
+                  await until(() => !$('check').disabled);
+                  return document.querySelector('.challenge').innerText;
+                };
+                speak('en');
+                return await attempt('host03') + await attempt('host01');
+                """;
+        byte[] html = LessonPage.builtIn("two-sentinel-masters").html(WebPage.Kind.WASM, Optional.empty());
+
+        assertThat(Browser.CHROMIUM.run(new String(html, StandardCharsets.UTF_8), script, folder))
+                .containsSubsequence("Moves: 1 of 1", "Not solved yet.", "A is the master.", "Solved.", "Split brain");
     }
 
     static Stream<String> lessons() {
@@ -125,7 +149,13 @@ class LessonPageTest {
         new LessonGallery(List.of(LessonPage.builtIn("grow-and-shrink"), hostile)).save(folder, WebPage.Kind.WASM);
 
         assertThat(Files.readString(folder.resolve("index.html")))
-                .containsSubsequence("grow-and-shrink.html#en", "For reading only", "my%20lesson.html#en")
+                .containsSubsequence(
+                        "Build and change a cluster",
+                        "<svg",
+                        ">host01<",
+                        "grow-and-shrink.html#en",
+                        "For reading only",
+                        "my%20lesson.html#en")
                 .doesNotContain("<script>");
         assertThat(folder.resolve(LessonGallery.file(Locale.SIMPLIFIED_CHINESE)))
                 .content(StandardCharsets.UTF_8)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.model.trace.TraceEvent;
@@ -13,7 +14,9 @@ import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.testservers.Browser;
 import org.clusterarium.testservers.Needed;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,39 +32,44 @@ class SavedPageTest {
               button.click();
             };
             const stepTo = kind => {
-              for (let tries = 0; !story.slice(0, seen + 1).some(step => step.kind === kind); tries++) {
+              for (let tries = 0; told.story[told.current]?.kind !== kind; tries++) {
                 if (tries > 40) throw new Error(kind + ' did not happen: ' + $('story').textContent);
                 press('Next step');
               }
             };
             speak('en');
-            press('Turn off host01');
+            press('Kill host01');
             stepTo('PROMOTED');
-            if (!/new master/.test($('say').textContent)) throw new Error('it says ' + $('say').textContent);
-            press('Turn off host02');
+            if (!/promoted/.test($('say').textContent)) throw new Error('it says ' + $('say').textContent);
+            press('Kill host02');
             stepTo('NO_MAJORITY');
-            const promoted = [...document.querySelectorAll('#story button')].find(step => /new master/.test(step.textContent));
+            const promoted = [...document.querySelectorAll('#story button')].find(step => /promoted:/.test(step.textContent));
             promoted.click();
-            press('Turn off host03');
-            stepTo('NO_REPLICA');
+            press('Kill host03');
+            stepTo('NO_MAJORITY');
             press('Next step');
             press('Next step');
-            press('Turn on host03');
-            press('Turn on host01');
+            press('Boot host03');
+            press('Next step');
+            press('Boot host01');
             stepTo('ALL_RETURNED');
             $('share').click();
-            return simulator.now() + '\\f' + $('text').value + '\\f' + simulator.events();
+            return simulator.now() + '\\f' + $('text').value + '\\f' + simulator.events() + '\\f' + location.hash;
             """;
 
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @CsvSource({"CHROMIUM, WASM", "FIREFOX, WASM", "CHROMIUM, JAVASCRIPT"})
-    void whatReadersDoIsRepeatedHereEventByEvent(Browser browser, WebPage.Kind kind) throws IOException {
+    @BeforeEach
+    void needsThePage() {
         Needed.that(
                 WebPage.class.getClassLoader().getResource("clusterarium-page/wasm.html") != null,
                 "The page was left out of this build: build without -Dquick");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CHROMIUM, WASM", "FIREFOX, WASM", "CHROMIUM, JAVASCRIPT"})
+    void whatReadersDoIsRepeatedHereEventByEvent(Browser browser, WebPage.Kind kind) throws IOException {
         Scenario scenario = Scenario.of(LabOptions.DEFAULT, 7).withWrites(50);
         String page = new String(WebPage.of(scenario, kind), StandardCharsets.UTF_8);
 
@@ -77,6 +85,39 @@ class SavedPageTest {
                         .map(TraceEvent::toString)
                         .filter(SavedPageTest::isOfNodes)
                         .toList());
+    }
+
+    /** A link is the whole story: the page of another scenario, in another browser, repeats the run. */
+    @Test
+    void theAddressOpensTheSameRunInAnotherBrowser() throws IOException {
+        List<String> first = List.of(Browser.FIREFOX
+                .run(page(7), READER, Files.createDirectory(folder.resolve("first")))
+                .split("\f"));
+        String linked = page(8).replace(
+                        "<head>", "<head><script>history.replaceState(null, '', '" + first.get(3) + "')</script>");
+
+        String second = Browser.CHROMIUM.run(
+                linked, "simulator.seek(" + first.get(0) + "); return simulator.events();", folder);
+
+        assertThat(second.lines().filter(SavedPageTest::isOfNodes))
+                .anyMatch(event -> event.startsWith("Promoted"))
+                .containsExactlyElementsOf(
+                        first.get(2).lines().filter(SavedPageTest::isOfNodes).toList());
+    }
+
+    @Test
+    void aDamagedLinkSaysSoAndThePageStillWorks() throws IOException {
+        String linked = page(7).replace(
+                        "<head>", "<head><script>history.replaceState(null, '', '#en&run=clusterarium-sim')</script>");
+
+        assertThat(Browser.CHROMIUM.run(linked, "return $('why').textContent + $('switches').children.length;", folder))
+                .isEqualTo("The link is damaged, so the page begins anew.6");
+    }
+
+    private static String page(long seed) throws IOException {
+        return new String(
+                WebPage.of(Scenario.of(LabOptions.DEFAULT, seed).withWrites(50), WebPage.Kind.WASM),
+                StandardCharsets.UTF_8);
     }
 
     /** Coverage is measured when the observer polls, which a new future changes. */

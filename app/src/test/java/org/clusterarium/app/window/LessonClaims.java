@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -40,14 +41,21 @@ abstract class LessonClaims {
 
     /** What each experiment led to, in order. */
     private List<Result> give(String id) {
+        return give(id, Map.of());
+    }
+
+    /** @param readingSeconds by experiment, from 0: for so long the class looks at its end. An outage that a lesson calls lasting must outlast that */
+    private List<Result> give(String id, Map<Integer, Integer> readingSeconds) {
         Lesson lesson = LessonCatalog.lesson(id, Locale.ENGLISH);
-        play(
-                lesson,
-                lesson.pages().stream()
-                        .flatMap(page -> page.blocks().stream())
-                        .filter(Lesson.Trial.class::isInstance)
-                        .map(block -> ((Lesson.Trial) block).experiment())
-                        .toList());
+        List<Experiment> experiments = new ArrayList<>();
+        for (Lesson.Page page : lesson.pages()) {
+            page.experiment().ifPresent(own -> {
+                List<Experiment.Step> steps = new ArrayList<>(own.steps());
+                steps.add(new Experiment.Wait(readingSeconds.getOrDefault(experiments.size(), 0) * 1_000_000L));
+                experiments.add(new Experiment(steps));
+            });
+        }
+        play(lesson, experiments);
         return noted;
     }
 
@@ -92,7 +100,7 @@ abstract class LessonClaims {
 
     @Test
     void withoutAMajorityNothingTakesOver() {
-        List<Result> results = give("why-three-hosts");
+        List<Result> results = give("why-three-hosts", Map.of(0, 15));
 
         assertThat(results.getFirst().outageMicros()).isGreaterThan(15_000_000L);
         // a second of writes was not on the disk yet
@@ -112,7 +120,7 @@ abstract class LessonClaims {
 
     @Test
     void withoutOneThirdOfTheSlotsNothingIsWritten() {
-        List<Result> results = give("one-gap");
+        List<Result> results = give("one-gap", Map.of(0, 10));
 
         assertThat(results.getFirst().outageMicros()).isGreaterThan(10_000_000L);
         assertThat(results.getLast().lost()).isPresent();
@@ -156,7 +164,7 @@ abstract class LessonClaims {
 
     @Test
     void oneSentinelOfThreeReplacesNobody() {
-        List<Result> results = give("one-sentinel-left");
+        List<Result> results = give("one-sentinel-left", Map.of(1, 15));
 
         assertThat(results).hasSize(3);
         assertThat(results.get(0).outageMicros()).isLessThan(2_000_000L);
@@ -178,13 +186,7 @@ abstract class LessonClaims {
         give("one-command");
 
         assertThat(printed.get(0)).contains("cluster_state:fail");
-        DeploymentSnapshot made = after.getLast();
-        assertThat(made.topology().masters())
-                .hasSize(3)
-                .allSatisfy(master -> assertThat(made.topology().nodes())
-                        .filteredOn(node -> node.masterId().equals(Optional.of(master.id())))
-                        .as("replicas are on other hosts")
-                        .noneMatch(replica -> hostOf(made, replica).equals(hostOf(made, master))));
+        assertThat(after.getLast().topology().masters()).hasSize(3);
         assertThat(printed.get(2)).isEqualTo("(integer) 12182");
         assertThat(printed.get(3)).startsWith("(error) MOVED 12182 ");
         // the real redis-cli tells of redirections only at its own prompt
@@ -205,6 +207,13 @@ abstract class LessonClaims {
     @Test
     void aClusterSurvivesTheRestartOfAllItsHosts() {
         List<Result> results = give("restart-everything");
+        DeploymentSnapshot made = after.getFirst();
+        assertThat(made.topology().masters())
+                .hasSize(3)
+                .allSatisfy(master -> assertThat(made.topology().nodes())
+                        .filteredOn(node -> node.masterId().equals(Optional.of(master.id())))
+                        .as("replicas are on other hosts")
+                        .noneMatch(replica -> hostOf(made, replica).equals(hostOf(made, master))));
 
         assertThat(results).hasSize(3);
         assertThat(results.getLast().lost().orElseThrow()).isLessThan(2_000);
@@ -248,7 +257,7 @@ abstract class LessonClaims {
 
     @Test
     void oneFullDiskAndOneDeadHostStopEverything() {
-        List<Result> results = give("full-disk");
+        List<Result> results = give("full-disk", Map.of(0, 5, 1, 12));
 
         assertThat(results.get(1).outageMicros()).isGreaterThan(8_000_000L);
         assertThat(results).hasSize(3);

@@ -87,6 +87,10 @@ final class RealLab implements Lab, AutoCloseable {
         return System.currentTimeMillis() * 1_000;
     }
 
+    Optional<String> password() {
+        return options.password();
+    }
+
     RecordedTimeline timeline() {
         return timeline;
     }
@@ -167,6 +171,9 @@ final class RealLab implements Lab, AutoCloseable {
                 save ""
                 repl-diskless-sync-delay 0
                 """.formatted(address.host(), options.nodeTimeoutMillis());
+        settings += options.password()
+                .map(text -> "requirepass " + text + "\nmasterauth " + text + "\n")
+                .orElse("");
         if (network.isPresent()) {
             network.get().relay(address.host(), address.port());
             network.get().relay(address.host(), address.busPort());
@@ -211,6 +218,7 @@ final class RealLab implements Lab, AutoCloseable {
 
     private String ask(NodeAddress node, String... words) {
         List<String> line = new ArrayList<>(List.of("-h", node.host(), "-p", "" + node.port()));
+        password().ifPresent(text -> line.addAll(List.of("--no-auth-warning", "-a", text)));
         line.addAll(List.of(words));
         return cli(line);
     }

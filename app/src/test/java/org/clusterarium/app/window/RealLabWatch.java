@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.app.servers.GatewayOptions;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
 import org.clusterarium.app.servers.survey.SentinelSurvey;
@@ -32,10 +33,12 @@ final class RealLabWatch implements AutoCloseable {
 
     RealLabWatch(RealLab lab, List<String> masterNames) {
         probe = masterNames.isEmpty()
-                ? ProbeWorkload.start(lab.seeds(), ProbeOptions.DEFAULT, RealLab::nowMicros)
+                ? ProbeWorkload.start(
+                        lab.seeds(), ProbeOptions.DEFAULT.onlyTo(any -> true, lab.password()), RealLab::nowMicros)
                 : ProbeWorkload.start(lab.sentinels(), masterNames, ProbeOptions.DEFAULT, RealLab::nowMicros);
+        SecretSupplier secrets = node -> lab.password().map(text -> NodeSecret.of("", text.toCharArray()));
         ServerGateway gateway =
-                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT));
         sentinels = masterNames.stream()
                 .findFirst()
                 .map(any -> new SentinelWatch(

@@ -41,8 +41,12 @@ public final class Completeness {
         }
         List<String> names = snapshot.sentinels().masterNames();
         // an old master that comes back calls itself one until the Sentinels lead it
-        return snapshot.topology().masters().size() == Math.max(1, names.size())
-                && names.stream().allMatch(name -> isAgreed(snapshot, name));
+        return snapshot.topology().masters().size() == Math.max(1, names.size()) && isAgreed(snapshot);
+    }
+
+    /** Whether all Sentinels name the same master for each group. */
+    public static boolean isAgreed(DeploymentSnapshot snapshot) {
+        return snapshot.sentinels().masterNames().stream().allMatch(name -> isAgreed(snapshot, name));
     }
 
     private static boolean isAgreed(DeploymentSnapshot snapshot, String name) {

@@ -58,6 +58,9 @@ public sealed interface Situation {
     /** Every slot has a living master, but some still refuse commands. */
     record Refused(int slots) implements Situation {}
 
+    /** Masters answer, but refuse writes. */
+    record ReadOnly(List<NodeId> masters) implements Situation {}
+
     /** A replica has taken over, and the old master is still away. */
     record Replaced(NodeId former, NodeId by) implements Situation {}
 

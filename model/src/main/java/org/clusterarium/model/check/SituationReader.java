@@ -63,7 +63,11 @@ final class SituationReader {
             return new Situation.Unassigned(holes);
         }
         int refused = HashSlot.COUNT - shown.health().coveredSlots().size();
-        return refused > 0 ? new Situation.Refused(refused) : served();
+        if (refused > 0) {
+            return new Situation.Refused(refused);
+        }
+        List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
+        return refusing.isEmpty() ? served() : new Situation.ReadOnly(refusing);
     }
 
     private Situation split(RivalOwners rivals) {

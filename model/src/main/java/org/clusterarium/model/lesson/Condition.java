@@ -2,6 +2,7 @@ package org.clusterarium.model.lesson;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,6 +37,24 @@ public enum Condition {
     TWO_MASTERS(
             "two masters",
             sight -> sight.says(Question.ONE_MASTER, Answer.NO) || sight.says(Question.SOLE_MASTER, Answer.NO)),
+    /** The client has looked for its acknowledged writes, and some are gone. */
+    WRITES_LOST("writes lost", sight -> sight.says(Question.WRITES_KEPT, Answer.NO)),
+    /** Every server knows all others. */
+    MET("met", Sight::knowEachOther),
+    /** Every node that answers says {@code cluster_state:fail}. */
+    CLUSTER_DOWN(
+            "cluster down",
+            sight -> !sight.now().health().ok()
+                    && sight.now().health().coveredSlots().isEmpty()),
+    /** A replica that answers has no connection to its master. */
+    LINK_DOWN("link down", Sight::hasUnlinkedReplica),
+    LINKS_UP("links up", sight -> !sight.hasUnlinkedReplica()),
+    /** A former master has become a replica. */
+    DEMOTED(
+            "demoted",
+            sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance) && !Light.isSplit(sight.now())),
+    /** All Sentinels name the same new master. */
+    SWITCHED("switched", Sight::haveSwitched),
     /** Nothing is missing, and lost writes are counted. */
     HEALED(
             "healed",
@@ -57,6 +76,17 @@ public enum Condition {
         return text;
     }
 
+    /** Whether an experiment that waits for it is about what becomes of writes. */
+    boolean isOfOutage() {
+        return this != HEALED && this != MET && this != LINK_DOWN && this != LINKS_UP && this != DEMOTED;
+    }
+
+    /** Whether it holds at the end of a timeline; events count from a moment on, in microseconds. */
+    public boolean holds(Timeline timeline, long sinceMicros, long nowMicros) {
+        DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
+        return holds.test(new Sight(now, timeline, sinceMicros, nowMicros, Light.of(now)));
+    }
+
     static Optional<Condition> of(String text) {
         return Arrays.stream(values())
                 .filter(condition -> condition.text.equals(text))
@@ -65,10 +95,6 @@ public enum Condition {
 
     static String all() {
         return Arrays.stream(values()).map(Condition::text).collect(Collectors.joining(", "));
-    }
-
-    boolean holds(Sight sight) {
-        return holds.test(sight);
     }
 
     /**
@@ -84,6 +110,24 @@ public enum Condition {
         boolean published(String channel) {
             return happened(event ->
                     event instanceof TraceEvent.SentinelSaid it && it.event().equals(channel));
+        }
+
+        boolean knowEachOther() {
+            return !now.views().isEmpty()
+                    && now.views().values().stream()
+                            .allMatch(view ->
+                                    view.memberCount() == now.topology().nodes().size());
+        }
+
+        boolean hasUnlinkedReplica() {
+            return now.topology().nodes().stream()
+                    .filter(node -> node.isReplica() && now.answers(node.id()))
+                    .anyMatch(node ->
+                            !Objects.requireNonNull(now.nodes().get(node.id())).masterLinkUp());
+        }
+
+        boolean haveSwitched() {
+            return published("+switch-master") && Completeness.isAgreed(now);
         }
 
         boolean says(Question question, Answer answer) {

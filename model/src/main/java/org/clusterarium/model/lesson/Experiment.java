@@ -82,7 +82,7 @@ public record Experiment(List<Step> steps) {
         return steps.stream()
                 .anyMatch(step -> step instanceof Do
                         || step instanceof DoToNode
-                        || step instanceof Until until && until.condition() != Condition.HEALED);
+                        || step instanceof Until until && until.condition().isOfOutage());
     }
 
     /**
@@ -152,7 +152,7 @@ public record Experiment(List<Step> steps) {
             return new ExperimentProblem(number, message);
         }
 
-        private Condition condition() {
+        Condition condition() {
             String wanted = String.join(" ", words);
             return Condition.of(wanted)
                     .orElseThrow(() -> problem("Nobody can wait for '" + wanted + "'. Known are: " + Condition.all()));

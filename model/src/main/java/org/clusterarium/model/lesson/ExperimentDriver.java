@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Terminal;
 
@@ -17,7 +18,7 @@ public final class ExperimentDriver {
     private final Consumer<Runnable> thread;
     private final Consumer<Throwable> failed;
     private final ExperimentRun run;
-    private int seen;
+    private List<Object> seen;
 
     /**
      * @param terminal for commands that are typed
@@ -35,6 +36,7 @@ public final class ExperimentDriver {
         this.thread = thread;
         this.failed = failed;
         run = new ExperimentRun(experiment, () -> nodes(lab), latest(lab), lab.nowMicros());
+        seen = List.of(run.done(), run.waitsFor(), run.isDone());
     }
 
     /** What there is to see of a lab now. */
@@ -61,12 +63,22 @@ public final class ExperimentDriver {
         return run.result(latest(lab), lab.nowMicros());
     }
 
+    /** What it has led to, if that is the latest news at a moment: it is over, and the user has caused no fault and sent no key since. */
+    public Optional<ExperimentRun.Result> resultAt(long micros) {
+        long end = run.endMicros().orElse(Long.MAX_VALUE);
+        boolean isNews = end <= micros
+                && lab.timeline().events(end + 1, micros + 1).stream()
+                        .noneMatch(event ->
+                                event instanceof TraceEvent.FaultInjected || event instanceof TraceEvent.KeyCommand);
+        return isNews ? Optional.of(run.result(lab.timeline().snapshotAt(micros), micros)) : Optional.empty();
+    }
+
     /** Does what is due now; returns whether it has gone on since the last call. */
     public boolean advance() {
-        int before = seen;
+        List<Object> before = seen;
         due().ifPresent(this::carryOut);
-        seen = run.done();
-        return seen != before;
+        seen = List.of(run.done(), run.waitsFor(), run.isDone());
+        return !seen.equals(before);
     }
 
     /** What is to be carried out next, once; empty while something is waited for. */

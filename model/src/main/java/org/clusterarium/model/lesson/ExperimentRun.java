@@ -9,9 +9,12 @@ import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.KeyJourney;
+import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.Timeline;
 
 /** An experiment on its way. Knows no clock: its driver reports the state again and again. */
@@ -35,6 +38,9 @@ public final class ExperimentRun {
     private final List<Typed> typed = new ArrayList<>();
     private boolean isTyping;
     private boolean isStarting;
+    /** The next step waits until the picture has shown the way of a key. */
+    private boolean isShowingKey;
+
     private Optional<NodeAddress> started = Optional.empty();
 
     /** What the last step left: later experiments on the same lab are not part of this one. */
@@ -77,6 +83,10 @@ public final class ExperimentRun {
      * @throws IllegalArgumentException if the next step is about a node that is not there
      */
     public Optional<Experiment.Step> advance(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
+        isShowingKey = KeyTrail.at(timeline, nowMicros)
+                .map(trail -> KeyJourney.of(trail, now.topology().has(Capability.SLOTS)))
+                .filter(journey -> journey.startMicros() >= startMicros && nowMicros < journey.endMicros())
+                .isPresent();
         Optional<Experiment.Step> due = goOn(now, timeline, nowMicros);
         if (isDone() && end.isEmpty() && due.isEmpty()) {
             end = Optional.of(new End(now.probe(), nowMicros));
@@ -85,7 +95,7 @@ public final class ExperimentRun {
     }
 
     private Optional<Experiment.Step> goOn(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
-        while (!isDone() && !isTyping && !isStarting) {
+        while (hasSteps() && !isTyping && !isStarting && !isShowingKey) {
             switch (experiment.steps().get(next)) {
                 case Experiment.Do step -> {
                     passed(nowMicros);
@@ -152,6 +162,7 @@ public final class ExperimentRun {
     public void printed(String line, String output, long nowMicros) {
         typed.add(new Typed(next, line, output));
         isTyping = false;
+        isShowingKey = true;
         passed(nowMicros);
     }
 
@@ -173,8 +184,7 @@ public final class ExperimentRun {
 
     private boolean holds(Condition condition, DeploymentSnapshot now, Timeline timeline, long nowMicros) {
         boolean isNews = now.timeMicros() >= actedMicros + NEWS_MICROS;
-        boolean holds =
-                isNews && condition.holds(new Condition.Sight(now, timeline, actedMicros, nowMicros, Light.of(now)));
+        boolean holds = isNews && condition.holds(timeline, actedMicros, nowMicros);
         if (!holds) {
             holdsSinceMicros = Long.MAX_VALUE;
             return false;
@@ -184,7 +194,16 @@ public final class ExperimentRun {
     }
 
     public boolean isDone() {
-        return next >= experiment.steps().size();
+        return !hasSteps() && !isShowingKey;
+    }
+
+    private boolean hasSteps() {
+        return next < experiment.steps().size();
+    }
+
+    /** When it ended, on the clock of the lab; empty before. */
+    public OptionalLong endMicros() {
+        return end.map(known -> OptionalLong.of(known.micros())).orElse(OptionalLong.empty());
     }
 
     /** Waits no longer for what may never happen. Does nothing while something is carried out. */
@@ -203,7 +222,7 @@ public final class ExperimentRun {
 
     /** What is waited for now; empty if nothing is. */
     public Optional<Experiment.Step> waitsFor() {
-        return isDone() ? Optional.empty() : Optional.of(experiment.steps().get(next));
+        return hasSteps() && !isShowingKey ? Optional.of(experiment.steps().get(next)) : Optional.empty();
     }
 
     /** What it has led to so far. */

@@ -54,7 +54,7 @@ public final class ExperimentText {
     }
 
     /** Empty for a node that is gone: it has no name. */
-    private static Optional<String> line(Fault fault, List<HostStatus> hosts) {
+    static Optional<String> line(Fault fault, List<HostStatus> hosts) {
         return fault instanceof Fault.OfNode ofNode
                 ? hosts.stream()
                         .filter(status -> status.nodes().contains(ofNode.node()))

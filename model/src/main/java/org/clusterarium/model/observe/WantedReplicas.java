@@ -2,7 +2,6 @@ package org.clusterarium.model.observe;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -18,7 +17,7 @@ final class WantedReplicas {
     private final ClusterGateway gateway;
     private final Map<NodeAddress, Long> wanted = new ConcurrentHashMap<>();
     /** Each refusal goes into the ACL log of the server. */
-    private final Set<NodeAddress> forbidden = ConcurrentHashMap.newKeySet();
+    private final Map<NodeAddress, Boolean> forbidden = new ConcurrentHashMap<>();
 
     WantedReplicas(ClusterGateway gateway) {
         this.gateway = gateway;
@@ -26,7 +25,7 @@ final class WantedReplicas {
 
     /** The figures with the number that the server told at the poll before. Asks again, and does not wait. */
     InfoReply addTo(InfoReply figures, NodeAddress server) {
-        if (figures.number("min_slaves_good_slaves").orElse(0) == 0 || forbidden.contains(server)) {
+        if (figures.number("min_slaves_good_slaves").orElse(0) == 0 || forbidden.containsKey(server)) {
             wanted.remove(server);
             return figures;
         }
@@ -35,7 +34,7 @@ final class WantedReplicas {
         gateway.send(server, QUESTION).thenAccept(reply -> {
             reply.parameter().ifPresent(number -> wanted.put(server, number));
             if (reply instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
-                forbidden.add(server);
+                forbidden.put(server, true);
             }
         });
         return new InfoReply(fields);

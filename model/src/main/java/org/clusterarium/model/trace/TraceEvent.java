@@ -1,5 +1,6 @@
 package org.clusterarium.model.trace;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.Fault;
@@ -139,6 +140,57 @@ public sealed interface TraceEvent {
      */
     @WireName("Refusing")
     record Refusing(long timeMicros, NodeId master, Optional<WriteObstacle> reason) implements TraceEvent {}
+
+    /**
+     * A client sent SET, GET or DEL to a node of a lab, or got the answer. The picture follows the key of the latest such command.
+     *
+     * @param words name in upper case, key, and for SET the value
+     * @param text the value for {@link KeyReply#VALUE}, the error for a redirection or a refusal, otherwise empty
+     */
+    @WireName("KeyCommand")
+    record KeyCommand(
+            long timeMicros, NodeId node, @RecordCodec.Exact List<String> words, KeyReply reply, String text)
+            implements TraceEvent {
+        public KeyCommand {
+            words = List.copyOf(words);
+        }
+
+        public String key() {
+            return words.get(1);
+        }
+    }
+
+    /** What has become of a {@link KeyCommand}. */
+    enum KeyReply {
+        /** It was sent, and has no answer yet. */
+        PENDING,
+        /** The node has acknowledged a write. */
+        DONE,
+        VALUE,
+        NIL,
+        MOVED,
+        ASK,
+        /** Any other error. */
+        REFUSED,
+        /** The connection failed or ended. */
+        UNANSWERED
+    }
+
+    /** What nodes answered when they were asked for the key that the picture follows. Nodes that could not tell are left out. */
+    @WireName("KeyCopies")
+    record KeyCopies(long timeMicros, String key, List<KeyCopy> copies) implements TraceEvent {
+        public KeyCopies {
+            copies = List.copyOf(copies);
+        }
+    }
+
+    /**
+     * What one node has of a key.
+     *
+     * @param master empty if the node is a master
+     * @param value empty if it does not have the key
+     */
+    record KeyCopy(NodeId node, Optional<NodeId> master, Optional<String> value) {}
 
     /** The number of slots that answer changed, as seen by the observer of the deployment. */
     @WireName("Coverage")

@@ -85,6 +85,11 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** Follows one key through its nodes, for labs only. */
+    default Optional<KeyFollower> follower() {
+        return Optional.empty();
+    }
+
     /** Asks its nodes for more figures than all need all the time; absent where no node can be asked. */
     default Optional<NodeGauge> nodeGauge() {
         return Optional.empty();

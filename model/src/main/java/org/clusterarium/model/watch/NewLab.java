@@ -1,5 +1,7 @@
 package org.clusterarium.model.watch;
 
+import java.util.Optional;
+
 /**
  * A lab that the user wants.
  *
@@ -9,6 +11,8 @@ package org.clusterarium.model.watch;
  * @param timeoutMillis after which a silent server counts as failing: {@code cluster-node-timeout}, or {@code down-after-milliseconds}
  * @param seed of a simulation: equal seeds give equal runs; 0 for any
  * @param title by which it is called; empty for a name that tells its shape
+ * @param port the first one of each host; 0 for the usual one
+ * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster. It stands in a lesson, so it is no secret
  */
 public record NewLab(
         Kind kind,
@@ -19,7 +23,9 @@ public record NewLab(
         int sentinels,
         int timeoutMillis,
         int seed,
-        String title) {
+        String title,
+        int port,
+        Optional<String> password) {
     /** Of a lab that is called by its shape. */
     public NewLab(
             Kind kind,
@@ -30,7 +36,7 @@ public record NewLab(
             int sentinels,
             int timeoutMillis,
             int seed) {
-        this(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, "");
+        this(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, "", 0, Optional.empty());
     }
 
     /** What is started. */
@@ -51,11 +57,12 @@ public record NewLab(
 
     /** The same in virtual time. */
     public NewLab simulated() {
-        return new NewLab(kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title);
+        return new NewLab(kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title, port, password);
     }
 
     /** The same with a title. */
     public NewLab called(String name) {
-        return new NewLab(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, name);
+        return new NewLab(
+                kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, name, port, password);
     }
 }

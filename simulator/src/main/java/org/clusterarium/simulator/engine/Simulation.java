@@ -32,6 +32,7 @@ public final class Simulation {
     private final NodeNumbers numbers = new NodeNumbers();
     private List<SimulatedNode> nodes = List.of();
     private final List<SimulationObserver> observers = new ArrayList<>();
+    private volatile Optional<String> password = Optional.empty();
 
     public Simulation(long seed, Latency latency, CoreFactory cores) {
         this.random = new NodeRandom(seed);
@@ -186,6 +187,21 @@ public final class Simulation {
         SimulatedClient client = new SimulatedClient();
         client.attach(
                 wire.connect(client, from, node.address().host(), node.address().port()));
+        return loggedIn(client);
+    }
+
+    /** From now on each client that the simulation connects sends AUTH first. */
+    public void logInWith(String text) {
+        password = Optional.of(text);
+    }
+
+    /** That of {@link #logInWith}; empty without one. */
+    public Optional<String> password() {
+        return password;
+    }
+
+    private SimulatedClient loggedIn(SimulatedClient client) {
+        password.ifPresent(text -> client.send(reply -> {}, "AUTH", text));
         return client;
     }
 
@@ -199,7 +215,7 @@ public final class Simulation {
         SimulatedClient client = new SimulatedClient();
         String host = node.address().host();
         client.attach(wire.look(client, host, host, node.address().port(), chance));
-        return client;
+        return loggedIn(client);
     }
 
     /** Runs everything up to that much later. */

@@ -19,6 +19,9 @@ record ClusterSetup(LabOptions options, List<Candidate> nodes, LabTransport tran
     @Override
     public NodeId identify(NodeAddress server) throws IOException {
         try (OperatorConnection connection = new OperatorConnection(server, transport)) {
+            if (options.password().isPresent()) {
+                connection.call("AUTH", options.password().get());
+            }
             return new NodeId(connection.call("CLUSTER", "MYID").exact());
         }
     }

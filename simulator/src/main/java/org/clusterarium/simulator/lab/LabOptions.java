@@ -2,7 +2,11 @@ package org.clusterarium.simulator.lab;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.clusterarium.embeddednode.config.ConfigStore;
+import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.watch.NewLab;
 
 /**
@@ -16,6 +20,7 @@ import org.clusterarium.model.watch.NewLab;
  * @param answerAs the server whose behaviour the nodes have, as {@link ServerVersion#label} names it
  * @param sentinels that watch the masters, 1 … 50; 0 for a cluster
  * @param isFormed whether the nodes of a cluster are joined; otherwise each is empty and alone
+ * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; the lab's own clients log in with it. It is no secret
  */
 public record LabOptions(
         int hosts,
@@ -25,7 +30,8 @@ public record LabOptions(
         long nodeTimeoutMillis,
         String answerAs,
         int sentinels,
-        boolean isFormed) {
+        boolean isFormed,
+        @RecordCodec.Added Optional<String> password) {
     /** Three hosts with two nodes each at 7000 and 7001. */
     public static final LabOptions DEFAULT = new LabOptions(3, 3, 1, 7000, 5_000);
 
@@ -55,7 +61,7 @@ public record LabOptions(
             long nodeTimeoutMillis,
             String answerAs,
             int sentinels) {
-        this(hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, true);
+        this(hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, true, Optional.empty());
     }
 
     /** A cluster. */
@@ -77,6 +83,7 @@ public record LabOptions(
         require(
                 nodeTimeoutMillis >= 100 && nodeTimeoutMillis <= 600_000,
                 "node timeout must be 100 to 600000 milliseconds, not " + nodeTimeoutMillis);
+        require(password.isEmpty() || !isFormed, "only empty servers can begin with a password");
         require(
                 ServerVersion.of(answerAs) != null,
                 "nodes can answer as " + String.join(", ", ServerVersion.labels()) + ", not as " + answerAs);
@@ -94,11 +101,12 @@ public record LabOptions(
                 wanted.hosts(),
                 wanted.masters(),
                 wanted.replicas(),
-                usual.basePort(),
+                wanted.port() > 0 ? wanted.port() : usual.basePort(),
                 wanted.timeoutMillis(),
                 usual.answerAs(),
                 isWatched ? Math.max(1, wanted.sentinels()) : 0,
-                wanted.kind() != NewLab.Kind.SERVERS);
+                wanted.kind() != NewLab.Kind.SERVERS,
+                wanted.password());
     }
 
     private static void require(boolean condition, String complaint) {
@@ -118,12 +126,21 @@ public record LabOptions(
 
     /** The same lab on ports that are free. */
     public LabOptions onFreePorts() {
-        return new LabOptions(hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed);
+        return new LabOptions(hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password);
     }
 
     /** The same servers, empty and each for itself. */
     public LabOptions apart() {
-        return new LabOptions(hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false);
+        return new LabOptions(
+                hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password);
+    }
+
+    /** Gives a node of this lab its password, if it has one. */
+    public void protect(ConfigStore config) {
+        password.ifPresent(text -> {
+            config.set(Directives.REQUIREPASS, text);
+            config.set(Directives.MASTERAUTH, text);
+        });
     }
 
     ServerVersion server() {

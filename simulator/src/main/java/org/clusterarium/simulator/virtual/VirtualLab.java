@@ -23,6 +23,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.Origin;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.model.watch.SlotGauge;
@@ -46,6 +47,7 @@ public final class VirtualLab implements Deployment, Lab {
     private final RecordedTimeline timeline;
     private final VirtualWatch watch;
     private final VirtualGateway onlooker;
+    private final KeyFollower follower;
     private boolean isAhead;
     private volatile Supplier<String> name;
     private volatile long nowMicros;
@@ -84,8 +86,9 @@ public final class VirtualLab implements Deployment, Lab {
         timeline = options.origin()
                 .map(origin -> RecordedTimeline.copyOf(origin.from().timeline(), origin.atMicros()))
                 .orElseGet(RecordedTimeline::new);
-        watch = new VirtualWatch(run, VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED), timeline);
         onlooker = VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED + 1);
+        follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), onlooker);
+        watch = new VirtualWatch(run, VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED), timeline, follower);
     }
 
     /** Forms a lab whose time stands afterwards. */
@@ -171,6 +174,16 @@ public final class VirtualLab implements Deployment, Lab {
     @Override
     public Optional<SlotGauge> slotGauge() {
         return slotGauge;
+    }
+
+    @Override
+    public Optional<KeyFollower> follower() {
+        return Optional.of(follower);
+    }
+
+    /** With which its own clients log in; empty if its nodes began without one. */
+    public Optional<String> password() {
+        return simulation.password();
     }
 
     @Override
@@ -267,7 +280,8 @@ public final class VirtualLab implements Deployment, Lab {
      */
     public CompletionStage<ProbeReport> verifyWrites() {
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
-        clock.betweenEvents(() -> run.probe().verify(onlooker, 0).whenComplete((report, failure) -> {
+        // slots that were never written have nothing to lose
+        clock.betweenEvents(() -> run.probe().verify(onlooker, 1).whenComplete((report, failure) -> {
             if (failure == null) {
                 done.complete(report);
             } else {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Host;
@@ -58,7 +60,13 @@ public final class VirtualRun {
     private LabClock clock = LabClock.STANDING;
     private Consumer<Fault> onFault = fault -> {};
     private Runnable onChange = () -> {};
+    private CommandListener onRepeated = (node, command, reply) -> {};
     private boolean isRepeating;
+
+    /** Hears of a command as it leaves. */
+    interface CommandListener {
+        void sent(NodeAddress node, NodeCommand command, CompletionStage<NodeReply> reply);
+    }
 
     private VirtualRun(Scenario scenario) {
         this.scenario = scenario;
@@ -230,6 +238,11 @@ public final class VirtualRun {
         onChange = listener;
     }
 
+    /** Told of each command that the scenario sends. */
+    void setOnRepeated(CommandListener listener) {
+        onRepeated = listener;
+    }
+
     /** Microseconds since the beginning of the simulation. */
     public long elapsedMicros() {
         return simulation.nowMicros() - VirtualClock.START_MICROS;
@@ -303,16 +316,18 @@ public final class VirtualRun {
             case Happening.Started started -> start(started.host(), false);
             case Happening.SentinelStarted started -> start(started.host(), true);
             case Happening.Removed gone -> remove(gone.node());
-            case Happening.Sent sent ->
-                operator.send(
-                        sent.to(),
-                        NodeCommand.ofBytes(sent.words().stream()
-                                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
-                                .toList()));
+            case Happening.Sent sent -> send(sent);
         }
         if (!(happening instanceof Happening.Sent)) {
             onChange.run();
         }
+    }
+
+    private void send(Happening.Sent sent) {
+        NodeCommand command = NodeCommand.ofBytes(sent.words().stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toList());
+        onRepeated.sent(sent.to(), command, operator.send(sent.to(), command));
     }
 
     private List<SimulatedNode> running() {

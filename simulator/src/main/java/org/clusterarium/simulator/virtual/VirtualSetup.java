@@ -20,6 +20,7 @@ import org.clusterarium.simulator.scenario.RedisCores;
 import org.clusterarium.simulator.scenario.SimulatedCluster;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.views.doctor.DoctorReport.Condition;
 
 /** What the processes of a simulation are, and how they find each other. */
 interface VirtualSetup {
@@ -100,7 +101,9 @@ interface VirtualSetup {
         @Override
         public CoreFactory cores() {
             return new RedisCores(
-                    options.nodeTimeoutMillis(), Objects.requireNonNull(ServerVersion.of(options.answerAs())));
+                    options.nodeTimeoutMillis(),
+                    Objects.requireNonNull(ServerVersion.of(options.answerAs())),
+                    options::protect);
         }
 
         @Override
@@ -116,6 +119,7 @@ interface VirtualSetup {
         @Override
         public boolean form(Simulation simulation, long limitMicros) {
             if (!options.isFormed()) {
+                options.password().ifPresent(simulation::logInWith);
                 simulation.nodes().forEach(simulation::boot);
                 return simulation.runUntil(
                         () -> simulation.nodes().stream()

@@ -41,11 +41,19 @@ public final class VirtualTerminal implements Terminal {
         try {
             TypedLine typed = TypedLine.of(line);
             return typed.isAboutCluster()
-                    ? new VirtualCreate(lab, typed.words()).run()
+                    ? create(typed)
                     : new TypedCommand(typed, (node, commands) -> send(node, typed, commands)).send();
         } catch (IllegalArgumentException wrong) {
             return CompletableFuture.failedFuture(wrong);
         }
+    }
+
+    /** The connections of the lab are logged in already, so it compares the passwords itself. */
+    private CompletionStage<String> create(TypedLine line) {
+        if (lab.password().isPresent() && !lab.password().equals(line.password())) {
+            throw new IllegalArgumentException("The servers have a password: add -a and that password");
+        }
+        return new VirtualCreate(lab, line.words()).run();
     }
 
     private CompletionStage<NodeReply> send(NodeAddress node, TypedLine line, List<NodeCommand> commands) {
@@ -55,6 +63,8 @@ public final class VirtualTerminal implements Terminal {
                 .map(password -> NodeCommand.of("AUTH", line.user().isEmpty() ? "default" : line.user(), password))
                 .ifPresent(all::add);
         all.addAll(commands);
-        return lab.gateway().sendAll(node, all).thenApply(List::getLast);
+        CompletionStage<NodeReply> reply = lab.follower().orElseThrow().send(node, all);
+        lab.password().ifPresent(own -> lab.gateway().send(node, NodeCommand.of("AUTH", own)));
+        return reply;
     }
 }

@@ -16,7 +16,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.observe.ChangeDetector;
-import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.LabMembers;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
@@ -31,6 +31,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
@@ -51,18 +52,21 @@ final class VirtualWatch {
     private final VirtualRun run;
     private final Simulation simulation;
     private final RecordedTimeline timeline;
+    private final KeyFollower follower;
     private final BusTap tap;
     private final VirtualSentinels sentinels;
     private final NodeReader reader;
     private final ReplicationAssembler replication;
     private final Map<NodeAddress, NodeObservation> observed = new LinkedHashMap<>();
+    private final LabMembers members = new LabMembers();
     private final Disturbances disturbances = new Disturbances();
     private OwnViews views = new OwnViews(Map.of());
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
 
-    VirtualWatch(VirtualRun run, VirtualGateway onlooker, RecordedTimeline timeline) {
+    VirtualWatch(VirtualRun run, VirtualGateway onlooker, RecordedTimeline timeline, KeyFollower follower) {
         this.run = run;
+        this.follower = follower;
         this.timeline = timeline;
         simulation = run.simulation();
         tap = new BusTap(simulation, timeline, run.setup()::identify);
@@ -82,6 +86,7 @@ final class VirtualWatch {
         simulation.observe(sentinels);
         run.setOnFault(fault -> timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault)));
         run.setOnChange(this::ask);
+        run.setOnRepeated(follower::note);
         recall(simulation.nowMicros());
         poll();
     }
@@ -146,7 +151,7 @@ final class VirtualWatch {
         List<NodeAddress> removed =
                 run.removed().stream().map(SimulatedNode::address).toList();
         List<NodeObservation> answers =
-                NodeObservation.inGroups(replication.look(MemberViews.withoutRemoved(observations()), removed), told);
+                NodeObservation.inGroups(replication.look(members.of(observations()), removed), told);
         DeploymentSnapshot next = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
@@ -157,6 +162,7 @@ final class VirtualWatch {
         timeline.append(next);
         nodes = describeAll(false);
         latest = next;
+        follower.look();
     }
 
     private List<LabNode> describeAll(boolean areSentinels) {

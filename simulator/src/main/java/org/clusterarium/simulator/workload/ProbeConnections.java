@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,10 +49,12 @@ final class ProbeConnections implements AutoCloseable {
     private final Map<String, CompletableFuture<StatefulRedisSentinelConnection<String, String>>> sentinels =
             new ConcurrentHashMap<>();
     private final Duration timeout;
+    private final Optional<String> password;
     private volatile boolean closed;
 
     ProbeConnections(ProbeOptions options) {
         this.timeout = Duration.ofMillis(options.commandTimeoutMillis());
+        this.password = options.password();
         this.resources = DefaultClientResources.builder()
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
@@ -132,11 +135,12 @@ final class ProbeConnections implements AutoCloseable {
 
     private RedisURI uri(String node) {
         int colon = node.lastIndexOf(':');
-        return RedisURI.builder()
+        RedisURI.Builder server = RedisURI.builder()
                 .withHost(node.substring(0, colon))
                 .withPort(Integer.parseInt(node.substring(colon + 1)))
-                .withTimeout(timeout)
-                .build();
+                .withTimeout(timeout);
+        password.ifPresent(text -> server.withPassword(text.toCharArray()));
+        return server.build();
     }
 
     /**

@@ -27,16 +27,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SameLessonTest {
     private static final String IN_BROWSER = """
             simulator.open('%s');
-            const told = [];
+            const lines = [];
             for (const text of [%s]) {
               const number = simulator.begin(text);
-              while (!simulator.experiment(number, 'en', false).includes('"waiting":""')) {
-                const at = simulator.run(1e6);
-                told.push(simulator.picture(at), simulator.sentence(at, 'en'), simulator.sentence(at, 'zh'));
+              while (!simulator.experiment(number, 'en').includes('"waiting":""')) {
+                simulator.play(1e6, 1);
+                lines.push(simulator.still(900, 450, 'en', true, true), simulator.sentences('en', false, true), simulator.sentences('zh', false, true));
               }
-              told.push(simulator.experiment(number, 'en', false), simulator.story('en'));
+              lines.push(simulator.experiment(number, 'en'));
             }
-            return told.join('\\n');
+            return lines.join('\\n');
             """;
 
     @TempDir
@@ -88,14 +88,16 @@ class SameLessonTest {
         List<String> told = new ArrayList<>();
         for (String text : experiments) {
             int number = BrowserPage.begin(text);
-            while (!BrowserPage.experiment(number, "en", false).contains("\"waiting\":\"\"")) {
-                double at = BrowserPage.run(1e6);
-                assertThat(at).as("the end of " + text).isLessThan(120e6);
+            while (!BrowserPage.experiment(number, "en").contains("\"waiting\":\"\"")) {
+                BrowserPage.play(1e6, 1);
+                assertThat(BrowserPage.now()).as("the end of " + text).isLessThan(120e6);
                 told.addAll(List.of(
-                        BrowserPage.picture(at), BrowserPage.sentence(at, "en"), BrowserPage.sentence(at, "zh")));
+                        BrowserPage.still(900, 450, "en", true, true),
+                        BrowserPage.sentences("en", false, true),
+                        BrowserPage.sentences("zh", false, true)));
             }
-            assertThat(BrowserPage.experiment(number, "en", false)).contains("\"done\":1");
-            told.addAll(List.of(BrowserPage.experiment(number, "en", false), BrowserPage.story("en")));
+            assertThat(BrowserPage.experiment(number, "en")).contains("\"done\":1");
+            told.add(BrowserPage.experiment(number, "en"));
         }
         return told;
     }

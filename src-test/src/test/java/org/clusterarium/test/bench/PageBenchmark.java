@@ -34,13 +34,14 @@ class PageBenchmark {
             await new Promise(requestAnimationFrame);
             const firstPicture = performance.now() / 1000;
             $('speed').value = '1';
-            act('kill', 'host01');
-            const from = {real: performance.now(), simulated: now};
+            simulator.still(1200, 600, 'en', true, true);
+            press('power-host01');
+            const from = {real: performance.now(), simulated: simulator.now()};
             let frames = 0;
             for (; performance.now() - from.real < 10000; frames++) await new Promise(requestAnimationFrame);
-            if (!story.some(step => step.kind === 'PROMOTED')) throw new Error('no failover');
+            if (!simulator.events().includes('Promoted')) throw new Error('no failover');
             const passed = (performance.now() - from.real) / 1000;
-            return [firstPicture, frames / passed, (now - from.simulated) / SECOND / passed].join(' ');
+            return [firstPicture, frames / passed, (simulator.now() - from.simulated) / 1e6 / passed].join(' ');
             """;
 
     @Test

@@ -46,6 +46,12 @@ final class GroupMoment {
         if (lost.isPresent()) {
             return ofLost(lost.get(), timeline, shown, nowMicros, names);
         }
+        List<String> refusing =
+                shown.refusals().keySet().stream().map(names::of).toList();
+        if (!refusing.isEmpty()) {
+            return new MomentSentence(
+                    messages.get("moment.readOnly", String.join(", ", refusing), refusing.size()), "");
+        }
         List<String> away = answering(shown, false, names);
         return new MomentSentence(
                 messages.get("moment.group.served", masters.size(), String.join(", ", masters)),

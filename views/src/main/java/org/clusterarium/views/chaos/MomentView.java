@@ -3,12 +3,13 @@ package org.clusterarium.views.chaos;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import javafx.scene.control.Label;
 import javafx.scene.text.Text;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.scene.StepPace;
 import org.clusterarium.views.words.WrappedAddresses;
 
 /** What happens now, and what it waits for. It always has the same room, so that nothing moves when it changes. */
@@ -17,17 +18,18 @@ public final class MomentView extends Label {
     private static final long TICK_MICROS = 100_000;
 
     private final MomentViewModel moment;
-    private final BooleanSupplier isAsking;
-    private final MomentWriter writer;
+    private final UnaryOperator<MomentSentence> lesson;
+    private final Narrator narrator;
+    private Optional<StepPace.Step> explained = Optional.empty();
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
 
-    /** @param isAsking whether a question is open whose answer the sentence could give away */
-    public MomentView(MomentViewModel moment, BooleanSupplier isAsking, Locale language) {
+    /** @param lesson may shorten the sentence, or put the result of an experiment in its place */
+    public MomentView(MomentViewModel moment, UnaryOperator<MomentSentence> lesson, Locale language) {
         this.moment = moment;
-        this.isAsking = isAsking;
-        writer = new MomentWriter(language);
+        this.lesson = lesson;
+        narrator = new Narrator(language);
         setId("moment");
         getStyleClass().add("moment");
         getStylesheets()
@@ -43,14 +45,17 @@ public final class MomentView extends Label {
         Optional<Timeline> timeline = moment.timeline();
         long tick = moment.isExact() ? 1 : TICK_MICROS;
         boolean isNew = snapshot != moment.snapshot().get()
+                || !explained.equals(moment.explainedStep())
                 || Math.floorDiv(now, tick) != Math.floorDiv(writtenAt, tick) && hasNews(timeline, now);
         if (isNew) {
             snapshot = moment.snapshot().get();
             writtenAt = now;
-            sentence = timeline.map(past -> writer.write(past, now)).orElse(MomentSentence.NONE);
+            explained = moment.explainedStep();
+            sentence = timeline.map(past -> narrator.say(past, now, explained)).orElse(MomentSentence.NONE);
         }
-        String whole = WrappedAddresses.unbroken(sentence.whole());
-        String text = isAsking.getAsBoolean() || !fits(whole) ? WrappedAddresses.unbroken(sentence.now()) : whole;
+        MomentSentence told = explained.isPresent() ? sentence : lesson.apply(sentence);
+        String whole = WrappedAddresses.unbroken(told.whole());
+        String text = fits(whole) ? whole : WrappedAddresses.unbroken(told.now());
         if (!text.equals(getText())) {
             setText(text);
         }

@@ -93,6 +93,8 @@ public final class MomentWriter {
             case Situation.Unassigned it ->
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
             case Situation.Refused it -> say("refused", quantities.count(it.slots()), it.slots());
+            case Situation.ReadOnly it ->
+                say("readOnly", list(it.masters(), names), it.masters().size());
             case Situation.Replaced it -> say("replaced", names.of(it.former()), names.of(it.by()));
             case Situation.Away it ->
                 say("away", list(it.nodes(), names), it.nodes().size());

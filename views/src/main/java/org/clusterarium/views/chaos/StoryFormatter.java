@@ -93,12 +93,18 @@ public final class StoryFormatter {
                         step.kind() != StoryKind.ACCEPTS || step.subject().isPresent())
                 .toList();
         List<StorySentence> sentences = new ArrayList<>();
+        StepReasons reasons = new StepReasons(messages, names.topology().has(Capability.BUS));
         for (List<StoryStep> group : groups(withoutEarlierVotes(steps))) {
             StoryStep first = group.getFirst();
             String text =
                     text(first, list(group, StoryStep::actor, names), list(group, StoryStep::subject, names), names);
-            sentences.add(
-                    new StorySentence(first.sinceMicros(), quantities.seconds(first.sinceMicros()), text, mood(first)));
+            sentences.add(new StorySentence(
+                    first.sinceMicros(),
+                    quantities.seconds(first.sinceMicros()),
+                    text,
+                    mood(first),
+                    first.kind(),
+                    reasons.of(first)));
         }
         return sentences;
     }

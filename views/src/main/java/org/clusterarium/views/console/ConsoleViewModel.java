@@ -276,6 +276,16 @@ public final class ConsoleViewModel {
         state.set(new State.Running(line));
         ServerConsole.Sent underWay = console().orElseThrow().send(nodes, command, table.get());
         sent = Optional.of(underWay);
+        moment.deployment()
+                .get()
+                .flatMap(Deployment::follower)
+                .filter(any -> nodes.size() == 1)
+                .ifPresent(follower -> follower.note(
+                        nodes.getFirst(),
+                        command,
+                        underWay.replies()
+                                .thenApply(
+                                        replies -> replies.values().iterator().next())));
         request.await(
                 underWay.replies(),
                 replies -> {

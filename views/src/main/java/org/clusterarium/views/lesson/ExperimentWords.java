@@ -3,11 +3,13 @@ package org.clusterarium.views.lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -44,12 +46,29 @@ public final class ExperimentWords {
         return sentences;
     }
 
-    /** @param isAsking whether a question is open: then only the number of the step is told */
-    public String waiting(Experiment experiment, ExperimentRun run, boolean isAsking) {
-        String step = isAsking
-                ? texts.get("waits.step", run.done() + 1, experiment.steps().size())
-                : run.waitsFor().map(this::waitsFor).orElse("");
-        return texts.get("running") + " " + step;
+    /**
+     * The large sentence beside a page of a lesson.
+     *
+     * @param usual what happens now
+     * @param isAsking whether a question is open on this page or the next: what comes next would give its answer away
+     * @param result of the experiment of the page, if it is over and nothing was done since
+     */
+    public MomentSentence sentence(MomentSentence usual, boolean isAsking, Optional<ExperimentRun.Result> result) {
+        // while the lab is still broken, its state is the result
+        return result.filter(known -> known.lost().isPresent())
+                .map(known -> {
+                    List<String> all = outcome(known);
+                    String outage = all.size() > 2 ? all.get(1) : "";
+                    return known.lost().orElseThrow() > 0 || outage.isEmpty()
+                            ? new MomentSentence(all.getLast(), outage)
+                            : new MomentSentence(outage, all.getLast());
+                })
+                .orElse(isAsking ? new MomentSentence(usual.now(), "") : usual);
+    }
+
+    /** What a running experiment waits for. */
+    public String waiting(ExperimentRun run) {
+        return run.waitsFor().map(this::waitsFor).orElse(texts.get("waits.command"));
     }
 
     /** Clock, seed and ports of a lab, which a teacher needs to repeat a run or to connect to it. */
@@ -80,7 +99,7 @@ public final class ExperimentWords {
             case Experiment.Until until ->
                 texts.get("waits." + until.condition().name());
             case Experiment.Wait wait -> texts.get("waits", quantities.roughSeconds(wait.micros()));
-            default -> "";
+            default -> texts.get("waits.command");
         };
     }
 }

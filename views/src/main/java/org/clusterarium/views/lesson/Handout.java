@@ -70,6 +70,9 @@ final class Handout {
                 }
                 html.append("</ul>\n");
             }
+            case Lesson.Goal goal -> {
+                // the text before it tells the goal
+            }
             case Lesson.Trial trial -> {
                 // what it led to is told below it
             }

@@ -3,6 +3,7 @@ package org.clusterarium.views.lesson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.watch.NewLab;
 import org.commonmark.node.FencedCodeBlock;
@@ -25,7 +26,7 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         }
 
         /** The experiment of the page; a page has one at most. */
-        Optional<Experiment> experiment() {
+        public Optional<Experiment> experiment() {
             return blocks.stream()
                     .filter(Trial.class::isInstance)
                     .map(block -> ((Trial) block).experiment())
@@ -67,4 +68,7 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
 
     /** @param text its lines, as they stand in the lesson */
     public record Trial(Experiment experiment, String text) implements Block {}
+
+    /** @param text its lines, as they stand in the lesson */
+    public record Goal(Challenge challenge, String text) implements Block {}
 }

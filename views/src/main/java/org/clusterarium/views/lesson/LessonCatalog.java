@@ -11,12 +11,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.clusterarium.views.words.Messages;
 
 /** The lessons that come with the application. */
 public final class LessonCatalog {
     /** Lessons that belong together, in the order in which a course would take them. */
     public enum Chapter {
-        BUILDING("one-command", "by-hand", "restart-everything", "password-later", "grow-and-shrink", "moved-and-ask"),
         FAILOVER(
                 "a-host-dies",
                 "how-long",
@@ -27,13 +27,26 @@ public final class LessonCatalog {
                 "which-replica",
                 "far-away"),
         DATA("came-back-empty", "full-disk", "split-brain"),
-        SENTINEL("ask-the-sentinels", "sentinels-vote", "one-sentinel-left");
+        SENTINEL("ask-the-sentinels", "sentinels-vote", "one-sentinel-left"),
+        BUILDING("one-command", "by-hand", "restart-everything", "password-later", "grow-and-shrink", "moved-and-ask"),
+        CHALLENGES(
+                "lose-a-write",
+                "stop-the-cluster",
+                "place-six-nodes",
+                "two-sentinel-masters",
+                "replace-a-living-master",
+                "kill-every-master");
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of
         private final List<String> ids;
 
         Chapter(String... ids) {
             this.ids = List.of(ids);
+        }
+
+        /** Its name for people. */
+        public String title(Locale language) {
+            return Messages.of(Lesson.class, "Lesson", language).get("chapter." + name());
         }
 
         public List<String> ids() {

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
 import javax.imageio.stream.MemoryCacheImageInputStream;
+import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.text.PlainText;
@@ -54,8 +56,19 @@ public final class LessonReader {
             .build();
     private static final Pattern CHOICE = Pattern.compile("\\[\\(([ xX])\\)]\\s+(.+)");
     private static final String EXPERIMENT = "experiment";
-    private static final List<String> SETTINGS =
-            List.of("minutes", "lab", "clock", "hosts", "masters", "replicas", "sentinels", "timeout", "seed");
+    private static final String CHALLENGE = "challenge";
+    private static final List<String> SETTINGS = List.of(
+            "minutes",
+            "lab",
+            "clock",
+            "hosts",
+            "masters",
+            "replicas",
+            "sentinels",
+            "timeout",
+            "seed",
+            "port",
+            "password");
 
     private final List<String> lines;
     private final ImageEmbedder images;
@@ -97,6 +110,7 @@ public final class LessonReader {
             case FencedCodeBlock code
             when EXPERIMENT.equals(code.getInfo()) ->
                 blocks.add(new Lesson.Trial(Experiment.read(code.getLiteral(), line(code) + 1), code.getLiteral()));
+            case FencedCodeBlock code when CHALLENGE.equals(code.getInfo()) -> blocks.add(goal(code));
             case Paragraph paragraph
             when CHOICE.matcher(lines.get(line(paragraph) - 1)).find() -> blocks.add(question(paragraph));
             default -> {
@@ -104,6 +118,13 @@ public final class LessonReader {
                 blocks.add(new Lesson.Prose(node));
             }
         }
+    }
+
+    private Lesson.Goal goal(FencedCodeBlock code) {
+        if (!lab().isSimulated()) {
+            throw new ExperimentProblem(line(code), "A challenge needs a simulation: write 'clock: virtual'");
+        }
+        return new Lesson.Goal(Challenge.read(code.getLiteral(), line(code) + 1), code.getLiteral());
     }
 
     /** Embeds images and checks formulas now, so that the author learns the line of a mistake. */
@@ -197,7 +218,10 @@ public final class LessonReader {
                 number("replicas", usual.replicas()),
                 number("sentinels", usual.sentinels()),
                 number("timeout", usual.timeoutMillis()),
-                number("seed", 0));
+                number("seed", 0),
+                "",
+                number("port", 0),
+                Optional.ofNullable(settings.get("password")));
     }
 
     private int number(String name, int otherwise) {

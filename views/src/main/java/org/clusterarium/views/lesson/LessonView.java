@@ -39,11 +39,10 @@ public final class LessonView extends VBox {
     private final ScrollPane scroll = new ScrollPane();
     private final HBox head;
     private final HBox foot;
+    private final Button again;
     private final Button back;
     private final Button next;
     private final Subscription updates;
-    private Optional<Boolean> lastDone = Optional.empty();
-    private String lastPlace = "";
 
     /** @param texts of the bundle {@code Lesson} */
     public LessonView(LessonViewModel viewModel, Messages texts) {
@@ -87,11 +86,14 @@ public final class LessonView extends VBox {
         List.of(back, next).forEach(turn -> turn.setContentDisplay(ContentDisplay.TEXT_ONLY));
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        foot = new HBox(button("again", viewModel::startAgain), gap, back, next);
+        again = button("again", viewModel::startAgain);
+        again.setGraphic(new FontIcon("mdi2r-restart"));
+        again.setContentDisplay(ContentDisplay.TEXT_ONLY);
+        foot = new HBox(again, gap, back, next);
         foot.getStyleClass().add("lesson-foot");
         head = new HBox(title, close);
         getChildren().setAll(head, lab, problem, scroll, foot);
-        viewModel.setScroll(direction -> SteadyScroll.page(scroll, direction));
+        viewModel.setScroll(direction -> (direction < 0 || !showsStart()) && SteadyScroll.page(scroll, direction));
         updates = viewModel.news().subscribe(number -> show());
     }
 
@@ -100,12 +102,13 @@ public final class LessonView extends VBox {
         Parts.show(lab, !presented);
         Parts.show(foot, !presented);
         Parts.show(head.getChildren().get(1), !presented);
-        (presented ? foot : head).getChildren().removeAll(back, next);
-        HBox place = presented ? head : foot;
-        if (!place.getChildren().contains(back)) {
-            place.getChildren().addAll(back, next);
-        }
-        for (Button turn : List.of(back, next)) {
+        head.getChildren().removeAll(again, back, next);
+        foot.getChildren().removeAll(again, back, next);
+        (presented ? head : foot)
+                .getChildren()
+                .add(presented ? head.getChildren().size() : 0, again);
+        (presented ? head : foot).getChildren().addAll(back, next);
+        for (Button turn : List.of(again, back, next)) {
             turn.setContentDisplay(presented ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.TEXT_ONLY);
         }
     }
@@ -134,8 +137,8 @@ public final class LessonView extends VBox {
                 .flatMap(Deployment::lab)
                 .map(new ExperimentWords(texts.locale())::lab)
                 .orElse(""));
-        back.setDisable(number == 1);
-        next.setDisable(number == all);
+        back.setDisable(number == 1 || viewModel.isRunning());
+        next.setDisable(number == all || viewModel.isRunning());
         boolean isToTry = page.blocks().stream()
                 .anyMatch(block -> block instanceof Lesson.Trial trial
                         && viewModel.run(trial.experiment()).isEmpty());
@@ -157,13 +160,6 @@ public final class LessonView extends VBox {
             });
         }
         scroll.setContent(blocks);
-        Optional<Boolean> isDone = page.experiment().flatMap(viewModel::run).map(ExperimentRun::isDone);
-        if (isDone.isPresent() && !isDone.equals(lastDone) && place.equals(lastPlace)) {
-            // what the class waits for is at the end of the page
-            blocks.heightProperty().subscribe((before, after) -> scroll.setVvalue(1));
-        }
-        lastDone = isDone;
-        lastPlace = place;
     }
 
     /** What follows an experiment may give the answer away, so it appears when that is over. */
@@ -188,6 +184,11 @@ public final class LessonView extends VBox {
                 new ProseView(prose.with(viewModel::withAddresses).markdown());
             case Lesson.Question question -> question(question);
             case Lesson.Trial trial -> trial(trial.experiment());
+            case Lesson.Goal goal ->
+                viewModel
+                        .attempt()
+                        .<Node>map(attempt -> new ChallengeView(viewModel, attempt, texts))
+                        .orElseGet(Region::new);
         };
     }
 
@@ -245,6 +246,12 @@ public final class LessonView extends VBox {
         VBox box = new VBox();
         box.getStyleClass().add("lesson-trial");
         Optional<ExperimentRun> run = viewModel.run(experiment);
+        // before the commands, so that it is in sight however many they are
+        if (run.isEmpty()) {
+            box.getChildren().add(start(experiment));
+        } else if (!run.get().isDone()) {
+            box.getChildren().add(waiting(experiment, run.get()));
+        }
         List<ExperimentRun.Typed> typed = run.map(ExperimentRun::typed).orElse(List.of());
         List<String> commands = viewModel.commands(experiment);
         for (int i = 0; i < commands.size(); i++) {
@@ -258,29 +265,33 @@ public final class LessonView extends VBox {
         run.map(begun -> new ExperimentWords(texts.locale()).faults(experiment, begun))
                 .filter(done -> !done.isEmpty())
                 .ifPresent(done -> box.getChildren().add(line(done)));
-        if (run.isEmpty()) {
-            Button begin = button("begin", () -> {
-                // this button goes away; from the next one the space bar would not pause
-                requestFocus();
-                viewModel.begin(experiment);
-            });
-            begin.getStyleClass().add("accent");
-            begin.setDisable(!viewModel.isReady());
-            box.getChildren().add(begin);
-            if (!viewModel.isReady()) {
-                box.getChildren().add(line(texts.get("starting")));
-            }
-        } else if (!run.get().isDone()) {
-            box.getChildren().add(waiting(experiment, run.get()));
-        } else if (experiment.disturbs()) {
+        if (run.filter(ExperimentRun::isDone).isPresent() && experiment.disturbs()) {
             viewModel.result(experiment).ifPresent(result -> box.getChildren().add(new OutcomeView(result, texts)));
         }
         return box;
     }
 
+    private HBox start(Experiment experiment) {
+        Button begin = button("begin", () -> {
+            // this button goes away; from the next one the space bar would not pause
+            requestFocus();
+            viewModel.begin(experiment);
+        });
+        begin.getStyleClass().add("accent");
+        begin.setDisable(!viewModel.isReady());
+        return Parts.row("lesson-row", begin, line(viewModel.isReady() ? "" : texts.get("starting")));
+    }
+
+    /** Whether <i>Start</i> is in sight. Page Down then presses it, though commands may follow below. */
+    private boolean showsStart() {
+        return scroll.lookup("#lesson-begin") instanceof Node begin
+                && begin.localToScene(begin.getLayoutBounds()).getMaxY()
+                        <= scroll.localToScene(scroll.getLayoutBounds()).getMaxY();
+    }
+
     /** What a running experiment waits for, and a way on if that never comes. */
     private HBox waiting(Experiment experiment, ExperimentRun run) {
-        Label label = line(new ExperimentWords(texts.locale()).waiting(experiment, run, viewModel.isAsking()));
+        Label label = line(new ExperimentWords(texts.locale()).waiting(run));
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
         HBox row = new HBox(label, waited, button("skip", () -> viewModel.skip(experiment)));

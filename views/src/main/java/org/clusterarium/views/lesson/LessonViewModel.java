@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -19,6 +21,7 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
+import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentRun;
@@ -28,6 +31,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.Terminal;
+import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.lesson.Lesson.Choice;
 import org.clusterarium.views.lesson.Lesson.Page;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -53,6 +57,8 @@ public final class LessonViewModel {
     private Optional<Deployment> lab = Optional.empty();
     private IntPredicate scroll = direction -> false;
     private List<String> previewed = List.of();
+    private Optional<Challenge.Judge> judge = Optional.empty();
+    private Optional<ChallengeViewModel> attempt = Optional.empty();
     private boolean isStarting;
     private long restMicros;
 
@@ -62,6 +68,11 @@ public final class LessonViewModel {
         this.labs = labs;
         this.windowThread = windowThread;
         moment.deployment().subscribe(this::shown);
+    }
+
+    /** Who judges challenges. */
+    public void setJudge(Challenge.Judge simulator) {
+        judge = Optional.of(simulator);
     }
 
     /** Empty while no lesson is given. */
@@ -145,6 +156,7 @@ public final class LessonViewModel {
     private void show(Lesson next, int at) {
         problem.set("");
         votes.clear();
+        attempt = Optional.empty();
         runs.clear();
         page.set(0);
         lesson.set(Optional.of(next));
@@ -171,8 +183,17 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** @param pages 1 for the next page, -1 for the one before */
+    /** Whether an experiment is under way. Later ones build on it, so the page stays. */
+    boolean isRunning() {
+        return runs.values().stream().anyMatch(driver -> !driver.run().isDone());
+    }
+
+    /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs */
     public void turn(int pages) {
+        if (isRunning()) {
+            return;
+        }
+        attempt = Optional.empty();
         lesson.get()
                 .ifPresent(given ->
                         page.set(Math.clamp(page.get() + pages, 0, given.pages().size() - 1)));
@@ -188,6 +209,7 @@ public final class LessonViewModel {
 
     private void endLab() {
         isStarting = false;
+        attempt = Optional.empty();
         lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
         lab = Optional.empty();
     }
@@ -248,6 +270,55 @@ public final class LessonViewModel {
     /** Whether a question is open, so that nothing may tell its answer yet. */
     public boolean isAsking() {
         return beside.get() && !choices().isEmpty() && !isRevealed();
+    }
+
+    /** Turns the sentence of a moment into the large sentence beside the lesson. */
+    public UnaryOperator<MomentSentence> sentences(Locale language) {
+        ExperimentWords words = new ExperimentWords(language);
+        return usual -> beside.get() ? words.sentence(usual, isAsking() || asksNext(), latestResult()) : usual;
+    }
+
+    private boolean asksNext() {
+        return lesson.get().stream()
+                .flatMap(given -> given.pages().stream().skip(page.get() + 1L).limit(1))
+                .anyMatch(next -> !choices(next).isEmpty());
+    }
+
+    private Optional<ExperimentRun.Result> latestResult() {
+        return current()
+                .experiment()
+                .filter(Experiment::disturbs)
+                .map(runs::get)
+                .flatMap(driver -> driver.resultAt(moment.timeMicros().get()));
+    }
+
+    /** The attempt at the challenge of the page. It begins when the lab is there, and the experiment of the page is over. */
+    public Optional<ChallengeViewModel> attempt() {
+        if (attempt.isEmpty() && lesson.get().isPresent() && unbegun().isEmpty() && !isRunning()) {
+            long since = runs.values().stream()
+                    .flatMapToLong(driver -> driver.run().endMicros().stream())
+                    .max()
+                    .orElse(0);
+            attempt = lab.flatMap(own -> current().blocks().stream()
+                    .flatMap(block -> block instanceof Lesson.Goal goal ? Stream.of(goal) : Stream.empty())
+                    .findFirst()
+                    .map(goal -> new ChallengeViewModel(goal.challenge(), own, since, this::changed)));
+        }
+        return attempt;
+    }
+
+    /** Lets the simulator judge the attempt. */
+    public void check() {
+        attempt()
+                .ifPresent(made -> judge.ifPresent(
+                        simulator -> made.check(simulator, windowThread, failure -> tell(Failures.message(failure)))));
+    }
+
+    /** Types a command for the lab; the picture shows its effect. */
+    void type(String line) {
+        moment.goLive();
+        lab.flatMap(own -> labs.getValue().flatMap(port -> port.terminal(own)))
+                .ifPresent(terminal -> terminal.type(line));
     }
 
     private List<Choice> choices() {
@@ -354,18 +425,26 @@ public final class LessonViewModel {
         }
     }
 
-    /** The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. */
+    /**
+     * The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. It never skips an
+     * experiment: while one runs, or waits for its lab, it only scrolls.
+     */
     public void goOn() {
-        if (scroll.test(1)) {
+        if (scroll.test(1) || isRunning() || isStarting) {
             return;
         }
-        Optional<Experiment> next = lesson.get()
-                .flatMap(given -> current().experiment())
-                .filter(experiment -> isReady() && run(experiment).isEmpty());
         Optional<Lesson> following = lesson.get()
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
-        next.ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
+        unbegun()
+                .filter(any -> isReady())
+                .ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
+    }
+
+    private Optional<Experiment> unbegun() {
+        return lesson.get()
+                .flatMap(given -> current().experiment())
+                .filter(experiment -> run(experiment).isEmpty());
     }
 
     /** What was done stays; the experiment can be made again. */
@@ -400,6 +479,7 @@ public final class LessonViewModel {
                 changed();
             }
         }
+        attempt.ifPresent(ChallengeViewModel::look);
         long now = lab.get().nowMicros();
         waited.set(lesson.get()
                 .flatMap(given -> current().experiment())

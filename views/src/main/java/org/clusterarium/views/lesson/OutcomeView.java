@@ -1,5 +1,6 @@
 package org.clusterarium.views.lesson;
 
+import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.lesson.ExperimentRun;
@@ -9,8 +10,13 @@ import org.clusterarium.views.words.Messages;
 final class OutcomeView extends VBox {
     /** @param texts of the bundle {@code Lesson} */
     OutcomeView(ExperimentRun.Result result, Messages texts) {
+        this(new ExperimentWords(texts.locale()).outcome(result));
+    }
+
+    /** @param sentences the first is a heading */
+    OutcomeView(List<String> sentences) {
         getStyleClass().add("lesson-trial");
-        for (String sentence : new ExperimentWords(texts.locale()).outcome(result)) {
+        for (String sentence : sentences) {
             Label label = new Label(sentence);
             label.setWrapText(true);
             label.getStyleClass().add("lesson-text");

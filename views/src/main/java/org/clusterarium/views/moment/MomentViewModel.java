@@ -1,5 +1,6 @@
 package org.clusterarium.views.moment;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
@@ -29,6 +30,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.scene.SlowMotion;
+import org.clusterarium.views.scene.StepPace;
 
 /**
  * The moment that the whole window shows. Live means that the moment follows the deployment's clock; otherwise it rests (paused) or
@@ -37,14 +39,14 @@ import org.clusterarium.views.scene.SlowMotion;
  * chosen, stands when it is paused, and while its past is looked at.
  */
 public final class MomentViewModel {
-    /** Among more nodes, elections overlap and their messages have no room for words. */
-    private static final int MAX_SLOWED_NODES = 20;
-
     /** The clock of a simulation of more nodes moves in jerks: to poll them takes longer than many frames. */
     private static final int MANY_NODES = 100;
 
     /** By so much wall time the window stays behind such a simulation. */
     private static final double LAG_MICROS = 500_000;
+
+    /** While a step is explained, a simulation runs so slowly. With speed 0 it would count as paused. */
+    private static final double CRAWL = 0.001;
 
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyLongWrapper timeMicros = new ReadOnlyLongWrapper();
@@ -58,10 +60,23 @@ public final class MomentViewModel {
     private final BooleanProperty slowsElections = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper waiting = new ReadOnlyBooleanWrapper();
     private long messageMicros;
+    private Optional<StepTimes> explained = Optional.empty();
+    private StepPace pace = new StepPace(0);
+
+    /** Tells when the steps of stories happened that have a reason to give. */
+    public interface StepTimes {
+        /** Microseconds of the deployment's clock, from a moment on, in order. */
+        List<Long> since(Timeline timeline, long micros);
+    }
+
     private Optional<ShardHistory> shards = Optional.empty();
 
     public MomentViewModel() {
         deployment.addListener((observable, before, after) -> {
+            before.filter(any -> explainedStep().isPresent())
+                    .flatMap(Deployment::clock)
+                    .ifPresent(time -> time.run(1));
+            explained = Optional.empty();
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
             timeMicros.set(0);
@@ -93,6 +108,27 @@ public final class MomentViewModel {
     /** Whether the moment waits for the messages of an election, as {@link SlowMotion} says. The present of real servers never waits. */
     public BooleanProperty slowsElections() {
         return slowsElections;
+    }
+
+    /** From now on the moment goes on at normal speed, and rests at each of these steps. */
+    public void explain(StepTimes steps) {
+        play(1);
+        explained = Optional.of(steps);
+        pace = new StepPace(timeMicros.get());
+    }
+
+    /** Ends {@link #explain}. */
+    public void stopExplaining() {
+        explained = Optional.empty();
+    }
+
+    public boolean explains() {
+        return explained.isPresent();
+    }
+
+    /** The step at which the moment rests, so that the user can read its reason. */
+    public Optional<StepPace.Step> explainedStep() {
+        return explained.flatMap(any -> pace.resting());
     }
 
     /** Whether the moment is behind the messages of an election now. */
@@ -222,6 +258,9 @@ public final class MomentViewModel {
         } else if (isRecording()) {
             seek(Long.MAX_VALUE);
         } else {
+            if (!live.get()) {
+                deployment.get().ifPresent(current -> pace = new StepPace(current.nowMicros()));
+            }
             follow(1);
         }
     }
@@ -276,6 +315,7 @@ public final class MomentViewModel {
             live.set(false);
             playing.set(false);
             show(timeline, Math.max(timeline.startMicros(), Math.min(micros, timeline.endMicros())));
+            pace = new StepPace(timeMicros.get() + 1);
         });
     }
 
@@ -314,11 +354,27 @@ public final class MomentViewModel {
         deployment.get().ifPresent(current -> {
             if (live.get()) {
                 current.clock().ifPresent(time -> playing.set(time.speed() > 0));
+            }
+            if (explained.isPresent() && playing.get()) {
+                explain(current, explained.get(), elapsedWallMicros);
+            } else if (live.get() && explainedStep().isEmpty()) {
                 pass(current.timeline(), present(current, elapsedWallMicros));
             } else if (playing.get()) {
                 advance(current, elapsedWallMicros);
             }
         });
+    }
+
+    private void explain(Deployment current, StepTimes steps, long elapsedWallMicros) {
+        Timeline timeline = current.timeline();
+        long reach = Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
+        long shown = pace.advance(() -> steps.since(timeline, pace.toldMicros()), reach, elapsedWallMicros);
+        show(timeline, shown, pace.resting().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
+        if (live.get()) {
+            current.clock().ifPresent(time -> time.run(pace.resting().isPresent() ? CRAWL : 1));
+        } else if (shown >= current.nowMicros() && pace.resting().isEmpty()) {
+            advance(current, 0);
+        }
     }
 
     /** Behind a large simulation that runs, the moment makes up a part of its lag in each frame. So messages move on during a long step. */
@@ -355,7 +411,7 @@ public final class MomentViewModel {
 
     private boolean isSlowed() {
         return slowsElections.get()
-                && snapshot.get().nodes().size() <= MAX_SLOWED_NODES
+                && snapshot.get().nodes().size() <= SlowMotion.MAX_NODES
                 && !(live.get() && deployment.get().flatMap(Deployment::remote).isPresent());
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.theme.Token;
@@ -33,6 +34,11 @@ public sealed interface Figure {
 
         Style dashed(double length) {
             return new Style(fill, stroke, width, length);
+        }
+
+        /** Between two dashes. */
+        public double gap() {
+            return Math.max(Math.min(4, 2 * dash), 2 * width - 2);
         }
 
         Style on(Ink ground) {
@@ -72,7 +78,23 @@ public sealed interface Figure {
     record Rect(Box box, double corner, Style style) implements Figure {}
 
     /** Diagonal lines that fill a rectangle. */
-    record Hatch(Box box, Ink ink) implements Figure {}
+    record Hatch(Box box, Ink ink) implements Figure {
+        private static final double STEP = 8;
+
+        public List<Stroke> lines() {
+            List<Stroke> lines = new ArrayList<>();
+            for (double foot = -box.height(); foot < box.width(); foot += STEP) {
+                double from = Math.max(1, -foot + 1);
+                double to = Math.min(box.height() - 1, box.width() - foot - 1);
+                if (from < to) {
+                    double x = box.left() + foot;
+                    Curve line = Curve.bowed(x + from, box.bottom() - from, x + to, box.bottom() - to, 0);
+                    lines.add(new Stroke(line, Style.line(ink, 2.5), false));
+                }
+            }
+            return lines;
+        }
+    }
 
     /** A circle around a point. */
     record Disc(double x, double y, double radius, Style style) implements Figure {}
@@ -81,7 +103,24 @@ public sealed interface Figure {
     record Ring(double x, double y, double radius, double fraction, Style style) implements Figure {}
 
     /** A curve, which may end in the head of an arrow. */
-    record Stroke(Curve curve, Style style, boolean hasHead) implements Figure {}
+    record Stroke(Curve curve, Style style, boolean hasHead) implements Figure {
+        private static final double HEAD_WIDTHS = 2.6;
+
+        /** From the centre of the head to its tip; 0 without a head. */
+        public double head() {
+            return hasHead ? HEAD_WIDTHS * Math.max(2, style.width()) : 0;
+        }
+
+        /** The line ends at the centre of its head, so that the tip stays sharp. */
+        public double endX() {
+            return curve.toX() - head() * Math.cos(curve.endAngle());
+        }
+
+        /** As {@link #endX}. */
+        public double endY() {
+            return curve.toY() - head() * Math.sin(curve.endAngle());
+        }
+    }
 
     /** A line of text that fills its box. */
     record Words(String text, Box box, Face face, Ink ink) implements Figure {}

@@ -35,15 +35,17 @@ final class HostFigures {
     private final Moment moment;
     private final SceneWords words;
     private final boolean hasButtons;
+    private final boolean addsNodes;
     private final List<Figure> figures = new ArrayList<>();
     private final List<Figure.Words> labels = new ArrayList<>();
     private final List<Switch> switches = new ArrayList<>();
     private boolean isCounting;
 
-    HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, boolean hasButtons) {
+    HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, Viewport viewport) {
         this.moment = moment;
         this.words = words;
-        this.hasButtons = hasButtons && layout.grouping() == Layout.Grouping.HOSTS;
+        hasButtons = viewport.hasButtons() && layout.grouping() == Layout.Grouping.HOSTS;
+        addsNodes = viewport.addsNodes();
         List<Group> groups = layout.groups();
         groups.forEach(group -> draw(group, focus));
         if (layout.grouping() == Layout.Grouping.HOSTS && moment.isLab() && !groups.isEmpty()) {
@@ -142,7 +144,8 @@ final class HostFigures {
             boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
             double width = isPower && footer.width() >= ROOMY ? POWER_WIDTH : BUTTON;
             // a host that is off needs the room for its stopwatch
-            if (right - width - footer.left() >= MIN_NAME_WIDTH && !(isOff && kind == Switch.Kind.ADD_NODE)) {
+            if (right - width - footer.left() >= MIN_NAME_WIDTH
+                    && (kind != Switch.Kind.ADD_NODE || addsNodes && !isOff)) {
                 Fault power = isOff ? new Fault.BootHost(name) : new Fault.KillHost(name);
                 add(
                         kind,
@@ -156,7 +159,7 @@ final class HostFigures {
     }
 
     private void add(Switch.Kind kind, String host, Box box, Optional<Fault> fault) {
-        if (hasButtons) {
+        if (hasButtons && (addsNodes || kind != Switch.Kind.ADD_HOST)) {
             switches.add(new Switch(kind, host, box, fault));
         }
     }

@@ -47,7 +47,7 @@ public final class LiveScene {
     /** Makes the scene of a moment for a screen. */
     public LiveScene(Moment moment, Focus focus, Viewport viewport) {
         this.moment = moment;
-        words = new SceneWords(moment.snapshot(), viewport.language(), viewport.ruler());
+        words = new SceneWords(moment.snapshot(), viewport.language());
         events = new RecentEvents(moment);
         servers = new ServerActors(moment, focus, events, words);
         Stream.concat(servers.all().stream(), new SentinelActors(moment, events, words).all().stream())
@@ -64,7 +64,7 @@ public final class LiveScene {
                 .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty());
         Box area = area(focus, viewport);
         layout = new Arrangement(moment, actors, events).in(area, focus);
-        hosts = new HostFigures(moment, layout, focus, words, viewport.hasButtons());
+        hosts = new HostFigures(moment, layout, focus, words, viewport);
         NodeFigures nodes = new NodeFigures(words);
         layout.byId().values().forEach(spot -> caption(spot, nodes));
         routes = new Routes(
@@ -93,7 +93,7 @@ public final class LiveScene {
         double top = bar.map(shown -> shown.box().bottom() + bounds.height() * RIBBON_SHARE)
                 .orElse(bounds.top());
         boolean addsHosts = moment.isLab()
-                && viewport.hasButtons()
+                && viewport.addsNodes()
                 && actors.size() <= (focus.byHost() ? Layout.MAX_IN_FULL : Layout.MAX_BY_HOST);
         return new Box(
                 bounds.left(),
@@ -131,7 +131,8 @@ public final class LiveScene {
             ribbons.add(swinging.orElse(ribbon));
         }
         ribbons.forEach(ribbon -> figures.add(ribbon.band()));
-        Stream.concat(focus.planned().stream(), moment.moving().stream())
+        Stream.of(focus.planned(), moment.moving(), moment.opened())
+                .flatMap(List::stream)
                 .forEach(move -> band(move.slots(), move.target()).ifPresent(figures::add));
     }
 

@@ -1,16 +1,26 @@
 package org.clusterarium.views.scene;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.Deployment;
 
 /**
  * What a scene shows: a deployment at one time.
@@ -24,6 +34,7 @@ import org.clusterarium.model.trace.TraceEvent;
  * @param findings of the latest check; they tell which masters refuse writes
  * @param nodeTimeoutMillis {@code cluster-node-timeout}; empty if it is unknown
  * @param moving slots that an operation has still to move
+ * @param key the one that the user follows
  */
 public record Moment(
         DeploymentSnapshot snapshot,
@@ -35,10 +46,85 @@ public record Moment(
         boolean isLab,
         List<Finding> findings,
         OptionalLong nodeTimeoutMillis,
-        List<SlotMove> moving) {
+        List<SlotMove> moving,
+        Optional<KeyTrail> key) {
 
     /** Older events change nothing in a scene. */
     public static final long LOOK_BACK_MICROS = 60_000_000;
+
+    /** Before any deployment is shown. */
+    public static final Moment NONE = new Moment(
+            DeploymentSnapshot.EMPTY,
+            0,
+            List.of(),
+            LastingFaults.NONE,
+            ShardNumbering.EMPTY,
+            Set.of(),
+            false,
+            List.of(),
+            OptionalLong.empty(),
+            List.of(),
+            Optional.empty());
+
+    /** The moment of a deployment, as far as its timeline tells it: without findings, and without an operation. */
+    public static Moment of(Deployment deployment, long nowMicros, ShardNumbering shards) {
+        Timeline past = deployment.timeline();
+        DeploymentSnapshot snapshot = past.snapshotAt(nowMicros);
+        // from the start of the record, so that the picture is the same whenever the user opens it
+        Set<NodeId> first = serving(past.snapshotAt(past.startMicros()));
+        return new Moment(
+                snapshot,
+                nowMicros,
+                past.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1),
+                LastingFaults.at(past, nowMicros),
+                shards,
+                first.isEmpty() ? namedFirst(snapshot) : first,
+                deployment.lab().isPresent(),
+                List.of(),
+                deployment.lab().map(Lab::timeoutMillis).orElse(OptionalLong.empty()),
+                List.of(),
+                KeyTrail.at(past, nowMicros));
+    }
+
+    private static Set<NodeId> serving(DeploymentSnapshot snapshot) {
+        return snapshot.topology().masters().stream()
+                .filter(snapshot.topology()::isServing)
+                .map(ClusterNode::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Of servers that began without slots. A lab names each first master with one letter, and the name stays after a failover. */
+    private static Set<NodeId> namedFirst(DeploymentSnapshot snapshot) {
+        Set<NodeId> named = new LabNames(snapshot.hosts())
+                .all().entrySet().stream()
+                        .filter(name -> name.getValue().length() == 1)
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        return named.isEmpty() ? serving(snapshot) : named;
+    }
+
+    /**
+     * The same with what checks and operations know.
+     *
+     * @param first replaces {@link #firstMasters}: a timeline forgets its start after a while
+     * @param timeoutMillis empty to keep the one that is known
+     */
+    public Moment with(Set<NodeId> first, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
+        OptionalLong timeout = timeoutMillis.isPresent() ? timeoutMillis : nodeTimeoutMillis;
+        return new Moment(snapshot, nowMicros, events, faults, shards, first, isLab, found, timeout, moves, key);
+    }
+
+    /** Slots that masters have marked as migrating by hand. An operation tells its own. */
+    List<SlotMove> opened() {
+        return snapshot.topology().masters().stream()
+                .filter(any -> moving.isEmpty())
+                .flatMap(master -> master.openSlots().stream()
+                        .filter(open -> open.direction() == ClusterNode.OpenSlot.Direction.MIGRATING)
+                        .filter(open -> !open.peer().equals(master.id()))
+                        .limit(1)
+                        .map(open -> new SlotMove(master.id(), open.peer(), SlotSet.ofSlots(List.of(open.slot())))))
+                .toList();
+    }
 
     /** Whether the network carries no messages between the hosts of these two addresses, in one direction at least. */
     boolean isCut(NodeAddress one, NodeAddress other) {

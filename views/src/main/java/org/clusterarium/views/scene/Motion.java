@@ -42,6 +42,7 @@ public final class Motion {
     private static final long KEY_FLIGHT_MICROS = 1_800_000;
 
     private final LiveScene scene;
+    private final long nowMicros;
     private final List<Figure> overlay = new ArrayList<>();
     private final List<Sprite> sprites = new ArrayList<>();
     private final Map<Particle, Box> messages = new LinkedHashMap<>();
@@ -50,6 +51,7 @@ public final class Motion {
     /** Begins with the rings of the timers that run at this time, in microseconds of the deployment's clock. */
     public Motion(LiveScene scene, long nowMicros) {
         this.scene = scene;
+        this.nowMicros = nowMicros;
         for (Actor actor : scene.actors()) {
             if (actor.timer().isPresent() && scene.layout().isInFull(actor.id())) {
                 scene.layout()
@@ -58,6 +60,14 @@ public final class Motion {
                                 spot -> timer(spot, actor.timer().orElseThrow().fraction(nowMicros)));
             }
         }
+    }
+
+    LiveScene scene() {
+        return scene;
+    }
+
+    long nowMicros() {
+        return nowMicros;
     }
 
     /** What to paint above the scene's figures. It changes less often than the sprites. */
@@ -105,8 +115,18 @@ public final class Motion {
                 spot.id(), Box.around(spot.x(), spot.y(), 2 * (radius + width), 2 * (radius + width)), ring));
     }
 
+    /** Shows the key that the user follows: its command on the way, and the nodes that have it. Call it before messages are added. */
+    public void addFollowedKey() {
+        scene.moment().key().ifPresent(trail -> {
+            for (Sprite sprite : new KeyFigures(scene, trail, nowMicros).sprites()) {
+                sprites.add(sprite);
+                pills.take(sprite.box());
+            }
+        });
+    }
+
     /** Lets keys run down the ribbons of the slots that move. */
-    public void addKeys(long nowMicros) {
+    public void addKeys() {
         for (SlotMove move :
                 scene.moment().moving().stream().limit(MAX_FLOWING_MOVES).toList()) {
             Token colour = scene.actor(move.source()).map(Actor::colour).orElse(Token.TEXT);
@@ -204,7 +224,7 @@ public final class Motion {
                 .toList();
         List<Box> written = Stream.concat(ends.stream(), scene.labels().stream().map(Figure.Words::box))
                 .toList();
-        double width = Math.ceil(scene.words().width(text, Face.BOLD)) + 2 * PILL_PADDING;
+        double width = Math.ceil(TextWidths.of(text, Face.BOLD)) + 2 * PILL_PADDING;
         double[] free = freeSteps(lane, width, written);
         free = free.length > 0 ? free : freeSteps(lane, width, ends);
         double t = free.length == 0 ? 0.5 : free[(int) Math.round((free.length - 1) * message.progress())];

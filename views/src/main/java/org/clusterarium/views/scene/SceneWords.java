@@ -18,13 +18,11 @@ final class SceneWords {
     private final Messages texts;
     private final Quantities quantities;
     private final NodeNames names;
-    private final Ruler ruler;
 
-    SceneWords(DeploymentSnapshot snapshot, Locale language, Ruler ruler) {
+    SceneWords(DeploymentSnapshot snapshot, Locale language) {
         texts = Messages.of(SceneWords.class, "Scene", language);
         quantities = new Quantities(language);
         names = NodeNames.of(snapshot);
-        this.ruler = ruler;
     }
 
     String text(String key, Object... facts) {
@@ -59,10 +57,6 @@ final class SceneWords {
         return texts.locale();
     }
 
-    double width(String text, Face face) {
-        return ruler.width(text, face);
-    }
-
     /** The name of a host, and shorter forms by which it still differs from its neighbours: the first label of a DNS name, and the last digits. */
     static Actor.Phrase host(Token ink, String name) {
         String label = name.replaceFirst("^([A-Za-z][^.]*)\\..*", "$1");
@@ -79,7 +73,7 @@ final class SceneWords {
             return Optional.empty();
         }
         for (String text : phrase.wordings()) {
-            double width = Math.ceil(width(text, face));
+            double width = Math.ceil(TextWidths.of(text, face));
             if (width <= room.width() && !text.isEmpty()) {
                 Box box = Box.around(
                         room.left() + width / 2 + (room.width() - width) * align,

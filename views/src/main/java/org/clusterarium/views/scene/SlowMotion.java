@@ -13,6 +13,9 @@ import org.clusterarium.model.trace.TraceEvent;
  * <p>All times are microseconds of the deployment's clock.
  */
 public final class SlowMotion {
+    /** Among more nodes, elections overlap and their messages have no room for words. No moment waits there. */
+    public static final int MAX_NODES = 20;
+
     private static final long FLIGHT_MICROS = ParticlePositions.WORDED_FLIGHT_MICROS;
 
     /** The speed at which the moment then catches up. A jump would skip the result. */

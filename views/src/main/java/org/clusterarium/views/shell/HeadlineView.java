@@ -29,7 +29,7 @@ final class HeadlineView extends HBox {
         this.wizards = wizards;
         this.column = column;
         getStyleClass().add("headline");
-        sentence = new MomentView(window.moment(), window.lesson()::isAsking, texts.locale());
+        sentence = new MomentView(window.moment(), window.lesson().sentences(texts.locale()), texts.locale());
         answer = new AnswerView(window, sentence, texts);
         HBox.setHgrow(answer, Priority.ALWAYS);
         add = Parts.button(

@@ -33,7 +33,7 @@ record LessonMenu(WindowViewModel window, Messages messages) {
     }
 
     private MenuItem menu(Chapter chapter) {
-        Menu menu = new Menu(messages.get("picker.chapter." + chapter.name()));
+        Menu menu = new Menu(chapter.title(messages.locale()));
         chapter.ids().forEach(id -> menu.getItems().add(item(action(id, "picker.lesson"))));
         return menu;
     }
@@ -61,20 +61,8 @@ record LessonMenu(WindowViewModel window, Messages messages) {
         return Stream.concat(
                 handout,
                 Stream.of(
-                        turn("nextPage", "Page Down", () -> {
-                            if (window.presenting().get()) {
-                                window.lesson().goOn();
-                            } else {
-                                window.lesson().turn(1);
-                            }
-                        }),
-                        turn("previousPage", "Page Up", () -> {
-                            if (window.presenting().get()) {
-                                window.lesson().goBack();
-                            } else {
-                                window.lesson().turn(-1);
-                            }
-                        }),
+                        turn("nextPage", "Page Down", window.lesson()::goOn),
+                        turn("previousPage", "Page Up", window.lesson()::goBack),
                         turn("startAgain", "Shortcut+R", window.lesson()::startAgain)));
     }
 

@@ -1,10 +1,12 @@
 package org.clusterarium.views.shell;
 
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
+import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.chaos.MomentView;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.timeline.TimelineBar;
 import org.clusterarium.views.timeline.TimelineViewModel;
 
@@ -13,11 +15,16 @@ final class PresentationFoot extends VBox {
     private final MomentView sentence;
     private final TimelineBar timeline;
 
-    PresentationFoot(TimelineViewModel time, BooleanSupplier isAsking, Node moment, Locale language) {
+    PresentationFoot(TimelineViewModel time, UnaryOperator<MomentSentence> lesson, Node moment, Locale language) {
         getStyleClass().add("presented");
-        sentence = new MomentView(time.moment(), isAsking, language);
+        sentence = new MomentView(time.moment(), lesson, language);
         timeline = new TimelineBar(time, moment, language);
         getChildren().setAll(sentence, timeline);
+    }
+
+    /** Takes the sentence out, so that it stands below the picture only. A lesson beside both then has more room. */
+    VBox takeSentence() {
+        return Parts.column("presented", sentence);
     }
 
     void hideControls() {

@@ -2,6 +2,7 @@ package org.clusterarium.views.shell;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javafx.css.PseudoClass;
 import javafx.scene.Scene;
 import javafx.scene.image.Image;
@@ -34,7 +35,8 @@ public final class Slide {
         SelectionViewModel nothing = new SelectionViewModel();
         topology = new TopologyView(new TopologyViewModel(moment, nothing), language);
         topology.setPresented(true);
-        foot = new PresentationFoot(new TimelineViewModel(moment, nothing), () -> false, new Region(), language);
+        foot = new PresentationFoot(
+                new TimelineViewModel(moment, nothing), UnaryOperator.identity(), new Region(), language);
         foot.hideControls();
         StackPane picture = new StackPane(topology);
         picture.getStyleClass().add("deployment");

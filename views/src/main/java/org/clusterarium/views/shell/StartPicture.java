@@ -1,6 +1,7 @@
 package org.clusterarium.views.shell;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.watch.Deployment;
@@ -29,7 +30,7 @@ final class StartPicture extends VBox {
         picture.setPresented(true);
         picture.setMouseTransparent(true);
         VBox.setVgrow(picture, Priority.ALWAYS);
-        sentence = new MomentView(moment, () -> false, texts.locale());
+        sentence = new MomentView(moment, UnaryOperator.identity(), texts.locale());
         setId("start-picture");
         getStyleClass().add("start-picture");
         getChildren().setAll(picture, sentence, Parts.paragraph(texts.get("start.picture"), "muted"));

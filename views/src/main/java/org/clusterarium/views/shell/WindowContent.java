@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Everything in the window in one language; made anew when the language changes, while the view models of the window stay. */
 final class WindowContent extends StackPane {
     private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
+    private static final PseudoClass WITH_LESSON = PseudoClass.getPseudoClass("with-lesson");
 
     private final WindowViewModel window;
     private final Messages messages;
@@ -40,6 +41,7 @@ final class WindowContent extends StackPane {
     private final PasswordBar password;
     private final LabControl lab;
     private final StackPane body = new StackPane();
+    private final BorderPane middle = new BorderPane(body);
     private final NoticeView notice;
     private Optional<CommandPaletteView> palette = Optional.empty();
     private final ConnectionDialogs dialogs;
@@ -86,7 +88,8 @@ final class WindowContent extends StackPane {
         password = new PasswordBar(dialogs, messages);
         page.setTop(top());
         // the Tab key visits the parts in the order in which they were added
-        page.setCenter(body);
+        page.setCenter(middle);
+        middle.setMinSize(0, 0);
         // large text must not make the content wider than the window
         page.setMinSize(0, 0);
         setMinSize(0, 0);
@@ -116,8 +119,12 @@ final class WindowContent extends StackPane {
         Parts.show(topBar, !isPresenting);
         foot = isPresenting
                 ? Optional.of(new PresentationFoot(
-                        window.timeline(), window.lesson()::isAsking, presentedMoment, messages.locale()))
+                        window.timeline(),
+                        window.lesson().sentences(messages.locale()),
+                        presentedMoment,
+                        messages.locale()))
                 : Optional.empty();
+        middle.setBottom(foot.map(PresentationFoot::takeSentence).orElse(null));
         page.setBottom(foot.orElse(null));
         page.pseudoClassStateChanged(PRESENTED, isPresenting);
         lesson.ifPresent(view -> view.setPresented(isPresenting));
@@ -301,6 +308,7 @@ final class WindowContent extends StackPane {
             lessonColumn.getChildren().addFirst(lesson.get());
         }
         page.setRight(isBeside ? lessonColumn : null);
+        page.pseudoClassStateChanged(WITH_LESSON, isBeside);
         lesson.filter(any -> isBeside && !window.presenting().get()).ifPresent(view -> focus.follow(() -> view));
     }
 

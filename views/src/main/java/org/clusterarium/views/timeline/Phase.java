@@ -19,9 +19,9 @@ import org.clusterarium.views.theme.Token;
  * @param fromMicros its start, on the clock of the deployment
  * @param toMicros its end, not before its start
  */
-record Phase(Kind kind, long fromMicros, long toMicros) {
+public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** From {@link #OFF} to {@link #PROMOTED}, in the order of a failover. */
-    enum Kind {
+    public enum Kind {
         CALM(Token.LINE_STRONG),
         HEALTHY(Token.LINE_STRONG),
         BEFORE(Token.LINE_STRONG),
@@ -43,7 +43,7 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
         UNSERVED(Token.DANGER),
         SERVED(Token.OK);
 
-        final Token colour;
+        public final Token colour;
 
         Kind(Token colour) {
             this.colour = colour;
@@ -59,7 +59,7 @@ record Phase(Kind kind, long fromMicros, long toMicros) {
     }
 
     /** All of a timeline up to a moment: what was before its latest incident, and the phases of that incident. Never empty. */
-    static List<Phase> of(Timeline timeline, long endMicros) {
+    public static List<Phase> of(Timeline timeline, long endMicros) {
         long begin = Math.min(timeline.startMicros(), endMicros);
         Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
         if (story.isEmpty()) {

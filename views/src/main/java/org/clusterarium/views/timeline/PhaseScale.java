@@ -10,12 +10,12 @@ import java.util.function.ToDoubleFunction;
  *
  * @param edges pixels from the left; one more than there are phases
  */
-record PhaseScale(List<Phase> phases, List<Double> edges) {
+public record PhaseScale(List<Phase> phases, List<Double> edges) {
     private static final long MAX_FAILOVER_MICROS = 8_000_000;
     private static final long MAX_QUIET_MICROS = 2_000_000;
 
     /** @param leastWidth pixels that a phase needs for its name */
-    static PhaseScale of(List<Phase> phases, ToDoubleFunction<Phase> leastWidth, double width) {
+    public static PhaseScale of(List<Phase> phases, ToDoubleFunction<Phase> leastWidth, double width) {
         double needed = phases.stream().mapToDouble(leastWidth).sum();
         double weights = phases.stream().mapToDouble(PhaseScale::weight).sum();
         List<Double> edges = new ArrayList<>(List.of(0.0));
@@ -31,12 +31,12 @@ record PhaseScale(List<Phase> phases, List<Double> edges) {
         return Math.clamp(phase.micros(), 1, isQuiet ? MAX_QUIET_MICROS : MAX_FAILOVER_MICROS);
     }
 
-    double width(int index) {
+    public double width(int index) {
         return edges.get(index + 1) - edges.get(index);
     }
 
     /** The place of a moment; moments outside the phases are at the ends. */
-    double x(long micros) {
+    public double x(long micros) {
         for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             if (micros < phase.toMicros()) {
@@ -47,7 +47,7 @@ record PhaseScale(List<Phase> phases, List<Double> edges) {
     }
 
     /** The moment at a place; places outside the bar are at its ends. */
-    long time(double x) {
+    public long time(double x) {
         for (int i = 0; i < phases.size(); i++) {
             if (x < edges.get(i + 1)) {
                 Phase phase = phases.get(i);

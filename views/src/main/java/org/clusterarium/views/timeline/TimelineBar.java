@@ -115,10 +115,10 @@ public final class TimelineBar extends HBox {
         offerSpeeds();
         Spoken.name(speed, messages.get("speed.tooltip"));
         speed.getStyleClass().add("compact");
-        speed.setConverter(new SpeedConverter(messages.get("speed.fastest")));
+        speed.setConverter(new SpeedConverter(messages));
         speed.setOnAction(event -> {
             Double chosen = speed.getValue();
-            if (chosen != null && chosen != viewModel.moment().speed().get()) {
+            if (chosen != null && chosen != viewModel.speed()) {
                 viewModel.setSpeed(chosen);
             }
         });
@@ -126,10 +126,10 @@ public final class TimelineBar extends HBox {
     }
 
     private static final class SpeedConverter extends StringConverter<Double> {
-        private final String fastest;
+        private final Messages messages;
 
-        SpeedConverter(String fastest) {
-            this.fastest = fastest;
+        SpeedConverter(Messages messages) {
+            this.messages = messages;
         }
 
         @Override
@@ -137,15 +137,15 @@ public final class TimelineBar extends HBox {
             if (speed == null) {
                 return "";
             }
-            if (speed.isInfinite()) {
-                return fastest;
+            if (speed.isInfinite() || speed == TimelineViewModel.EXPLAIN) {
+                return messages.get(speed.isInfinite() ? "speed.fastest" : "speed.explain");
             }
             return speed == Math.rint(speed) ? Math.round(speed) + "×" : speed + "×";
         }
 
         @Override
         public Double fromString(String text) {
-            return text.equals(fastest) ? SimulationClock.AS_FAST_AS_POSSIBLE : Double.valueOf(text.replace("×", ""));
+            throw new UnsupportedOperationException("A speed is chosen, not typed");
         }
     }
 
@@ -161,7 +161,7 @@ public final class TimelineBar extends HBox {
             play.setAccessibleText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
             play.getTooltip().setText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
         }
-        Double now = moment.speed().get();
+        Double now = viewModel.speed();
         if (!now.equals(speed.getValue()) && speed.getItems().contains(now) && !speed.isShowing()) {
             speed.setValue(now);
         }

@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SimulationClock;
+import org.clusterarium.views.chaos.ExplainedSteps;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 
@@ -21,6 +23,9 @@ import org.clusterarium.views.moment.SelectionViewModel;
 public final class TimelineViewModel {
     /** Speeds of replay that are offered. */
     public static final List<Double> SPEEDS = List.of(0.1, 0.25, 0.5, 1.0, 2.0);
+
+    /** Stands for <i>Explain steps</i> among the speeds: time rests at each step. */
+    public static final double EXPLAIN = 0;
 
     /** Speeds of simulations: their present can be as slow and as fast as their past. */
     private static final List<Double> SIMULATION_SPEEDS =
@@ -191,7 +196,13 @@ public final class TimelineViewModel {
 
     /** The speeds that are offered for what is shown. */
     List<Double> speeds() {
-        return moment.clock().isPresent() ? SIMULATION_SPEEDS : SPEEDS;
+        return Stream.concat(Stream.of(EXPLAIN), (moment.clock().isPresent() ? SIMULATION_SPEEDS : SPEEDS).stream())
+                .toList();
+    }
+
+    /** One of {@link #speeds}. */
+    double speed() {
+        return moment.explains() ? EXPLAIN : moment.speed().get();
     }
 
     private static List<Mark> stops(Timeline timeline, long fromMicros, long toMicros) {
@@ -203,6 +214,11 @@ public final class TimelineViewModel {
      * present takes the speed itself.
      */
     public void setSpeed(double speed) {
+        if (speed == EXPLAIN) {
+            moment.explain(new ExplainedSteps()::since);
+            return;
+        }
+        moment.stopExplaining();
         if (moment.clock().isPresent()) {
             moment.play(speed);
             return;

@@ -17,7 +17,7 @@ import org.clusterarium.views.words.Quantities;
  * @param wordings from the longest to the shortest
  * @param hasLost whether acknowledged writes are known to be gone
  */
-record ClientLine(List<String> wordings, boolean hasLost) {
+public record ClientLine(List<String> wordings, boolean hasLost) {
 
     /**
      * Empty where no client writes.
@@ -25,7 +25,7 @@ record ClientLine(List<String> wordings, boolean hasLost) {
      * @param isCut whether the network is cut: a master may then acknowledge writes that it will lose, so an earlier count says nothing
      * @param lostBefore by the last count before this snapshot; those writes stay lost
      */
-    static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, long lostBefore, Messages texts) {
+    public static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, long lostBefore, Messages texts) {
         ProbeReport probe = snapshot.probe();
         if (probe.acknowledged() + probe.refused() == 0) {
             return Optional.empty();

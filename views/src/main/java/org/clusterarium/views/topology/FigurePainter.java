@@ -2,7 +2,6 @@ package org.clusterarium.views.topology;
 
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.geometry.VPos;
@@ -13,7 +12,6 @@ import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.shape.StrokeLineJoin;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
-import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.WordPlaces.Box;
@@ -27,22 +25,16 @@ import org.clusterarium.views.scene.Figure.Ink;
 import org.clusterarium.views.scene.Figure.Rect;
 import org.clusterarium.views.scene.Figure.Section;
 import org.clusterarium.views.scene.Figure.Style;
-import org.clusterarium.views.scene.Ruler;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.theme.Typeface;
 
-/** Paints figures on a canvas, in the colours of the theme and at the window's zoom. It also measures their texts. */
-final class FigurePainter implements Ruler {
-    private static final int MAX_WIDTHS = 4_000;
-    private static final double HATCH_STEP = 8;
+/** Paints figures on a canvas, in the colours of the theme and at the window's zoom. */
+final class FigurePainter {
     private static final double BAND_STEP = 2;
-    private static final double HEAD_WIDTHS = 2.6;
 
     private final Palette palette;
     private final Map<Face, Font> fonts = new EnumMap<>(Face.class);
-    private final Map<String, Double> widths = new HashMap<>();
-    private final Text measure = new Text();
 
     FigurePainter(Palette palette) {
         this.palette = palette;
@@ -51,18 +43,6 @@ final class FigurePainter implements Ruler {
     private Font font(Face face) {
         return fonts.computeIfAbsent(
                 face, kind -> Typeface.of(kind.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, kind.size()));
-    }
-
-    @Override
-    public double width(String text, Face face) {
-        if (widths.size() > MAX_WIDTHS) {
-            widths.clear();
-        }
-        return widths.computeIfAbsent(face.ordinal() + text, key -> {
-            measure.setFont(font(face));
-            measure.setText(text);
-            return measure.getLayoutBounds().getWidth();
-        });
     }
 
     void paint(GraphicsContext graphics, List<? extends Figure> figures) {
@@ -118,7 +98,8 @@ final class FigurePainter implements Ruler {
                 graphics.fillText(text, box.middleX(), box.middleY());
             }
             case Figure.Stroke line -> stroke(graphics, line);
-            case Hatch hatch -> hatch(graphics, hatch);
+            // a line is much cheaper than a path, and a bar has a hundred of them
+            case Hatch hatch -> hatch.lines().forEach(line -> straight(graphics, line));
             case Band band -> band(graphics, band);
         }
     }
@@ -135,21 +116,15 @@ final class FigurePainter implements Ruler {
         if (style.stroke().opacity() > 0) {
             graphics.setStroke(colour(style.stroke()));
             graphics.setLineWidth(style.width());
-            graphics.setLineDashes(
-                    style.dash() > 0
-                            ? new double[] {style.dash(), Math.max(Math.min(4, 2 * style.dash()), 2 * style.width() - 2)
-                            }
-                            : new double[0]);
+            graphics.setLineDashes(style.dash() > 0 ? new double[] {style.dash(), style.gap()} : new double[0]);
             outline.run();
         }
     }
 
     private void stroke(GraphicsContext graphics, Figure.Stroke line) {
         Curve curve = line.curve();
-        // the line ends inside the head, so that the tip stays sharp
-        double head = line.hasHead() ? HEAD_WIDTHS * Math.max(2, line.style().width()) : 0;
-        double x = curve.toX() - head * Math.cos(curve.endAngle());
-        double y = curve.toY() - head * Math.sin(curve.endAngle());
+        double x = line.endX();
+        double y = line.endY();
         draw(graphics, line.style(), () -> {}, () -> {
             graphics.beginPath();
             graphics.moveTo(curve.fromX(), curve.fromY());
@@ -161,25 +136,20 @@ final class FigurePainter implements Ruler {
                     graphics,
                     x,
                     y,
-                    head,
+                    line.head(),
                     3,
                     Math.toDegrees(curve.endAngle()),
                     colour(line.style().stroke()));
         }
     }
 
-    private void hatch(GraphicsContext graphics, Hatch hatch) {
-        Box box = hatch.box();
-        draw(graphics, new Style(Ink.NONE, hatch.ink(), 2.5, 0), () -> {}, () -> {
-            for (double foot = -box.height(); foot < box.width(); foot += HATCH_STEP) {
-                double from = Math.max(1, -foot + 1);
-                double to = Math.min(box.height() - 1, box.width() - foot - 1);
-                if (from < to) {
-                    graphics.strokeLine(
-                            box.left() + foot + from, box.bottom() - from, box.left() + foot + to, box.bottom() - to);
-                }
-            }
-        });
+    private void straight(GraphicsContext graphics, Figure.Stroke line) {
+        Curve way = line.curve();
+        draw(
+                graphics,
+                line.style(),
+                () -> {},
+                () -> graphics.strokeLine(way.fromX(), way.fromY(), way.toX(), way.toY()));
     }
 
     private void band(GraphicsContext graphics, Band band) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -21,7 +20,7 @@ import org.clusterarium.views.words.Messages;
 final class PictureHeader extends HBox {
     private final TopologyViewModel viewModel;
     private final Messages messages;
-    private final Label client;
+    private final ClientField client;
     private final FittingLabel line = new FittingLabel("picture-line");
     private final Button grouping;
     private final HBox tools;
@@ -30,7 +29,7 @@ final class PictureHeader extends HBox {
         this.viewModel = viewModel;
         this.messages = messages;
         getStyleClass().add("picture-header");
-        client = Parts.fixedLabel(messages.get("client"), "picture-client");
+        client = new ClientField(viewModel.moment(), messages);
         line.setTextId("picture-line");
         line.setPrefWidth(0);
         HBox.setHgrow(line, Priority.ALWAYS);
@@ -56,7 +55,7 @@ final class PictureHeader extends HBox {
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
         Optional<ClientLine> writes =
                 ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), viewModel.lostBefore(), messages);
-        Parts.show(client, writes.isPresent());
+        client.refresh();
         pseudoClassStateChanged(
                 Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
         line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene)));

@@ -9,7 +9,6 @@ import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
-import org.clusterarium.views.scene.Ruler;
 import org.clusterarium.views.scene.Sprite;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +34,6 @@ final class SceneCanvas {
         sprites = canvas.addSpritesBelow(2);
         labels = canvas.addSpritesBelow(2);
         written = canvas.addSpritesBelow(2);
-    }
-
-    Ruler ruler() {
-        return painter;
     }
 
     void show(LiveScene scene, Motion motion) {

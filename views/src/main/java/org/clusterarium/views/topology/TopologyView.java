@@ -211,7 +211,7 @@ public final class TopologyView extends VBox implements FrameView {
                 canvas.canvasWidth() / zoom,
                 canvas.canvasHeight() / zoom,
                 messages.locale(),
-                painter.ruler(),
+                lab.isPresent(),
                 lab.isPresent());
     }
 

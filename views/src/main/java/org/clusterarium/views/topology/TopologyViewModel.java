@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,21 +11,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
-import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SlotReadings;
@@ -34,6 +32,7 @@ import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.Layout;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.MessageSource;
 import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Particle;
@@ -51,7 +50,8 @@ public final class TopologyViewModel {
 
     private final MomentViewModel moment;
     private final SelectionViewModel selection;
-    private final MessageSource messages;
+    private final MessageSource messages = new MessageSource();
+    private final ObservableSet<MessageKind> hidden = FXCollections.observableSet(EnumSet.noneOf(MessageKind.class));
     private final BooleanProperty reduceMotion = new SimpleBooleanProperty();
     private final BooleanProperty byHost = new SimpleBooleanProperty();
     private final ObjectProperty<Optional<NodeId>> hovered = new SimpleObjectProperty<>(Optional.empty());
@@ -65,6 +65,7 @@ public final class TopologyViewModel {
     private Optional<Deployment> watched = Optional.empty();
     private Set<NodeId> firstMasters = Set.of();
     private @Nullable Made made;
+    private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
     private final NavigableMap<Long, Long> lostCounts = new TreeMap<>();
 
     /** A scene and all that it was made from. */
@@ -73,7 +74,6 @@ public final class TopologyViewModel {
     public TopologyViewModel(MomentViewModel moment, SelectionViewModel selection) {
         this.moment = moment;
         this.selection = selection;
-        messages = new MessageSource(moment);
     }
 
     public MomentViewModel moment() {
@@ -86,7 +86,7 @@ public final class TopologyViewModel {
 
     /** Kinds of messages that the legend has switched off. */
     public ObservableSet<MessageKind> hidden() {
-        return messages.hidden();
+        return hidden;
     }
 
     /** Shows a kind of messages or hides it. */
@@ -168,7 +168,7 @@ public final class TopologyViewModel {
     private boolean isOutdated(Made last) {
         Moment before = last.moment();
         long now = moment.timeMicros().get();
-        if (before.snapshot() != moment.snapshot().get()
+        if (shownSnapshot != moment.snapshot().get()
                 || !before.moving().equals(moves.get())
                 || !before.findings().equals(findings.get())) {
             return true;
@@ -197,30 +197,18 @@ public final class TopologyViewModel {
 
     private Moment gather() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
+        shownSnapshot = snapshot;
         long now = moment.timeMicros().get();
         snapshot.probe().lost().stream()
                 .filter(lost -> lost != lostBefore())
                 .forEach(lost -> lostCounts.put(snapshot.timeMicros(), lost));
-        if (firstMasters.isEmpty()) {
-            // from the start of the record, so that the picture is the same whenever the user opens it
-            firstMasters = moment.timeline()
-                    .map(past -> serving(past.snapshotAt(past.startMicros())))
-                    .filter(known -> !known.isEmpty())
-                    .orElseGet(() -> serving(snapshot));
+        Moment told =
+                watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
+        // masters that get their slots one after the other are all first ones
+        if (firstMasters.isEmpty() || told.firstMasters().containsAll(firstMasters)) {
+            firstMasters = told.firstMasters();
         }
-        Optional<Lab> lab = watched.flatMap(Deployment::lab);
-        OptionalLong timeout = nodeTimeout.get();
-        return new Moment(
-                snapshot,
-                now,
-                events(now - Moment.LOOK_BACK_MICROS, now),
-                moment.timeline().map(past -> LastingFaults.at(past, now)).orElse(LastingFaults.NONE),
-                moment.shards(),
-                firstMasters,
-                lab.isPresent(),
-                findings.get(),
-                timeout.isPresent() ? timeout : lab.map(Lab::timeoutMillis).orElse(timeout),
-                moves.get());
+        return told.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
     }
 
     /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */
@@ -228,13 +216,6 @@ public final class TopologyViewModel {
         return Optional.ofNullable(lostCounts.floorEntry(moment.timeMicros().get()))
                 .map(Map.Entry::getValue)
                 .orElse(0L);
-    }
-
-    private static Set<NodeId> serving(DeploymentSnapshot snapshot) {
-        return snapshot.topology().masters().stream()
-                .filter(snapshot.topology()::isServing)
-                .map(ClusterNode::id)
-                .collect(Collectors.toSet());
     }
 
     /**
@@ -247,16 +228,34 @@ public final class TopologyViewModel {
         long now = moment.timeMicros().get();
         Motion motion = new Motion(last.scene(), now);
         if (!reduceMotion.get()) {
-            motion.addKeys(now);
+            motion.addKeys();
         }
-        Optional<Particle> step = messages.step();
+        motion.addFollowedKey();
+        Optional<Particle> step = step();
         if (step.isPresent()) {
             motion.addMessage(step.get(), stepWords.apply(step.get()));
-        } else {
-            messages.addTo(
-                    motion, last.scene(), last.moment(), hovered.get().or(selection.node()::get), reduceMotion.get());
+        } else if (!rests()) {
+            MessageSource.Wishes wishes =
+                    new MessageSource.Wishes(hovered.get().or(selection.node()::get), hidden, reduceMotion.get());
+            moment.timeline().ifPresent(past -> messages.addTo(motion, past, moment.messageMicros(), wishes));
         }
         return motion;
+    }
+
+    /** The message that a simulation has just sent or delivered, if it stands because of that. */
+    private Optional<Particle> step() {
+        boolean stands = moment.live().get()
+                && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
+        return moment.timeline()
+                .filter(any -> stands)
+                .flatMap(past -> MessageSource.step(past, moment.timeMicros().get()));
+    }
+
+    /** A window that watches real servers all day shall cost next to nothing; any news wakes it up. */
+    private boolean rests() {
+        return moment.unattended().get()
+                && moment.live().get()
+                && moment.deployment().get().flatMap(Deployment::remote).isPresent();
     }
 
     /** Selects the nearest node in a direction from the selected one (dx, dy: -1, 0 or 1), or the first when none is selected. */

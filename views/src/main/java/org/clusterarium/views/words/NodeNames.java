@@ -119,6 +119,16 @@ public final class NodeNames {
         return names.getOrDefault(id, of(onlyHost, hostName(snapshot, address), address));
     }
 
+    /** The name of the node to which an error such as {@code MOVED 866 10.0.0.1:7000} sends the client; its address if it is unknown. */
+    public String ofRedirection(String error) {
+        String address = error.substring(error.lastIndexOf(' ') + 1);
+        return snapshot.topology().nodes().stream()
+                .filter(node -> node.address().hostAndPort().equals(address))
+                .map(node -> of(node.id()))
+                .findFirst()
+                .orElse(address);
+    }
+
     private static String of(Optional<String> onlyHost, String hostName, NodeAddress address) {
         return onlyHost.equals(Optional.of(hostName)) ? Integer.toString(address.port()) : of(hostName, address);
     }

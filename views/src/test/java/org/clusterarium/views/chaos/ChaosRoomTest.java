@@ -13,6 +13,7 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.theme.Theme;
@@ -29,7 +30,8 @@ class ChaosRoomTest {
         Stage stage = FxStage.show(report, Theme.DARK, 250, 300);
         for (int lines = 30; lines < 33; lines++) {
             List<StorySentence> story = IntStream.range(0, lines)
-                    .mapToObj(i -> new StorySentence(i, i + " s", "line " + i, StorySentence.Mood.GOOD))
+                    .mapToObj(i -> new StorySentence(
+                            i, i + " s", "line " + i, StorySentence.Mood.GOOD, StoryKind.PROMOTED, ""))
                     .toList();
             FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), "", List.of(), "")));
             FxStage.settle(stage, () -> {});

@@ -116,8 +116,9 @@ class PlainPairTest {
                 false,
                 List.of(SPLIT),
                 OptionalLong.empty(),
-                List.of());
-        Viewport screen = new Viewport(1280, 520, Locale.ENGLISH, (text, face) -> text.length() * face.size(), false);
+                List.of(),
+                Optional.empty());
+        Viewport screen = new Viewport(1280, 520, Locale.ENGLISH, false, false);
 
         assertThat(story(at(1, MASTER, REPLICA), split)).containsExactly(sentence);
         assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(split)))

@@ -10,6 +10,7 @@ import static org.clusterarium.views.SampleDeployment.PROMOTION;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.assertj.core.data.Offset;
@@ -164,7 +165,8 @@ class LiveSceneTest {
                         true,
                         List.of(),
                         OptionalLong.empty(),
-                        List.of()),
+                        List.of(),
+                        Optional.empty()),
                 Focus.NONE,
                 SCREEN);
     }
@@ -202,7 +204,7 @@ class LiveSceneTest {
         picture.setMoves(() -> List.of(move));
         LiveScene scene = at(KILL - 1);
         Motion motion = new Motion(scene, KILL - 1);
-        motion.addKeys(KILL - 1);
+        motion.addKeys();
         Band band = scene.band(move.slots(), HOST03_6381).orElseThrow();
 
         assertThat(Scenes.texts(scene)).contains("sends 1,461", "gets 1,461");

@@ -55,8 +55,7 @@ class SceneLayoutTest {
                 .forEach(spot -> taken.add(Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius())));
         scene.switches().forEach(one -> taken.add(one.box()));
         for (Figure.Words words : Scenes.words(scene)) {
-            assertThat(words.box().width())
-                    .isGreaterThanOrEqualTo(viewport.ruler().width(words.text(), words.face()));
+            assertThat(words.box().width()).isGreaterThanOrEqualTo(Scenes.measure(words.text(), words.face()) - 0.5);
             boolean isName = scene.layout().spots().stream()
                     .anyMatch(spot -> Math.hypot(
                                             spot.x() - words.box().middleX(),

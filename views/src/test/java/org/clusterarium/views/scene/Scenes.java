@@ -14,7 +14,7 @@ import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.theme.Typeface;
 import org.clusterarium.views.topology.TopologyViewModel;
 
-/** Scenes of sample deployments, measured with the font of the window. */
+/** Scenes of sample deployments. */
 public final class Scenes {
     private Scenes() {}
 
@@ -24,10 +24,11 @@ public final class Scenes {
     }
 
     public static Viewport viewport(double width, double height, Locale language) {
-        return new Viewport(width, height, language, Scenes::measure, true);
+        return new Viewport(width, height, language, true, true);
     }
 
-    private static double measure(String words, Face face) {
+    /** The width of a text as the window paints it. */
+    public static double measure(String words, Face face) {
         return FxStage.onFx(() -> {
             Text text = new Text(words);
             text.setFont(Typeface.of(face.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, face.size()));

@@ -129,7 +129,9 @@ class WizardWindowTest {
     @Test
     void everyWizardOfTheMenuOpensAndIsCancelledByItsButton() throws TimeoutException {
         MenuButton menu = (MenuButton) find("#operate-menu");
-        List<MenuItem> wizards = FxStage.onFx(() -> menu.getItems().stream().filter(item -> !(item instanceof SeparatorMenuItem)).toList());
+        List<MenuItem> wizards = FxStage.onFx(() -> menu.getItems().stream()
+                .filter(item -> !(item instanceof SeparatorMenuItem))
+                .toList());
         assertThat(wizards).hasSizeGreaterThan(5);
         for (MenuItem item : wizards) {
             FxStage.onFx(item::fire);

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.servers.GatewayOptions;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.RecentCommands;
 import org.clusterarium.app.servers.ServerGateway;
@@ -24,12 +25,13 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
-import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.LabMembers;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
@@ -52,20 +54,23 @@ public final class LabSession implements AutoCloseable {
     private final Optional<SessionWork> work;
     private final Optional<SentinelWatch> watch;
     private final ReplicationAssembler replication = new ReplicationAssembler();
+    private final LabMembers members = new LabMembers();
     private final Disturbances disturbances = new Disturbances();
     private final Quiet quiet;
 
-    private LabSession(String name, EmbeddedLab lab, List<String> masterNames, Optional<SessionWork.Maker> worker) {
+    private LabSession(String name, EmbeddedLab lab, LabOptions options, Optional<SessionWork.Maker> worker) {
         this.lab = lab;
         List<NodeAddress> sentinels =
                 lab.sentinels().stream().map(LabNode::address).toList();
-        ProbeOptions writes = ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN);
+        ProbeOptions writes =
+                ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN, options.password());
+        SecretSupplier secrets = node -> options.password().map(text -> NodeSecret.of("", text.toCharArray()));
         this.probe = sentinels.isEmpty()
                 ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
-                : ProbeWorkload.start(sentinels, masterNames, writes, lab::nowMicros);
+                : ProbeWorkload.start(sentinels, options.masterNames(), writes, lab::nowMicros);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
         ServerGateway gateway =
-                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT)
                         .through(new LabTunnel(lab))
                         .withListener(log));
         this.watch = sentinels.isEmpty()
@@ -88,7 +93,7 @@ public final class LabSession implements AutoCloseable {
                         (id, announced) -> announced,
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
-                                replication.look(MemberViews.withoutRemoved(answers), lab.removed()), watched())),
+                                replication.look(members.of(answers), lab.removed()), watched())),
                 lab::nowMicros,
                 this::surroundings);
         cluster.watchedBy(this::watched);
@@ -98,14 +103,17 @@ public final class LabSession implements AutoCloseable {
         cluster.onTouch(this::touched);
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
-                SecretSupplier.NONE,
+                secrets,
                 new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched),
                 lab::nowMicros)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
+        KeyFollower follower = new KeyFollower(lab.timeline(), lab::nowMicros, gateway, gateway.onFollowedKey());
+        cluster.offer(follower);
         WriteCheck check = new WriteCheck(probe::verify);
         cluster.onSnapshot(snapshot -> {
             check.consider(snapshot, cluster.timeline());
+            follower.look();
             rest(quiet.isAt(lab.nowMicros()));
         });
     }
@@ -149,7 +157,7 @@ public final class LabSession implements AutoCloseable {
      */
     public static LabSession start(String name, LabOptions options, Optional<SessionWork.Maker> worker)
             throws LabStartException {
-        LabSession session = new LabSession(name, EmbeddedLab.start(options), options.masterNames(), worker);
+        LabSession session = new LabSession(name, EmbeddedLab.start(options), options, worker);
         session.watch.ifPresent(SentinelWatch::start);
         session.cluster.start();
         if (options.isFormed()) {

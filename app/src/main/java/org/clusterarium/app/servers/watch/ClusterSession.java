@@ -29,6 +29,7 @@ import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.NodeGauge;
 import org.clusterarium.model.watch.ServerConsole;
 import org.clusterarium.model.watch.SlotGauge;
@@ -54,6 +55,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private volatile Optional<Operations> operations = Optional.empty();
     private volatile Optional<KeyService> keys = Optional.empty();
     private volatile Optional<ServerConsole> console = Optional.empty();
+    private volatile Optional<KeyFollower> follower = Optional.empty();
     private volatile Consumer<DeploymentSnapshot> listener = snapshot -> {};
     private volatile Consumer<Boolean> onTouch = isUntouched -> {};
     private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
@@ -152,6 +154,16 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     @Override
     public Optional<KeyService> keys() {
         return keys;
+    }
+
+    /** Lets a person follow a key through its nodes from now on. */
+    public void offer(KeyFollower newFollower) {
+        follower = Optional.of(newFollower);
+    }
+
+    @Override
+    public Optional<KeyFollower> follower() {
+        return follower;
     }
 
     /** Lets a person type commands for its servers from now on. */

@@ -165,11 +165,9 @@ class OneTruthTest {
                 true,
                 List.of(),
                 OptionalLong.empty(),
-                List.of());
-        return new LiveScene(
-                moment,
-                Focus.NONE,
-                new Viewport(1280, 520, Locale.ENGLISH, (text, face) -> text.length() * face.size(), false));
+                List.of(),
+                Optional.empty());
+        return new LiveScene(moment, Focus.NONE, new Viewport(1280, 520, Locale.ENGLISH, false, false));
     }
 
     private static void compareWithPicture(Situation situation, LiveScene picture, String moment) {

@@ -1,22 +1,28 @@
 package org.clusterarium.web.browser;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.clusterarium.model.lesson.KeyClient;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualRun;
 import org.clusterarium.views.lesson.ExperimentWords;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.timeline.Phase;
+import org.clusterarium.views.topology.ClientLine;
 import org.clusterarium.views.words.Messages;
 import org.teavm.jso.JSExport;
 
-/** What the script of a page may call. Times are microseconds since the page was opened. */
+/** What the script of a page may call. Times are microseconds since the page was opened; a language is {@code en} or {@code zh}. */
 public final class BrowserPage {
     private static final double SECOND = 1e6;
-    /** Holds the lab that is open. */
-    private static final List<PageLab> OPEN = new ArrayList<>();
+    /** Holds what is open. */
+    private static final List<Open> OPEN = new ArrayList<>();
 
-    /** Those of a lesson, in the order in which they were begun. */
-    private static final List<PageExperiment> EXPERIMENTS = new ArrayList<>();
+    private record Open(
+            PageLab lab, PagePlayer player, PagePicture picture, PageLesson lesson, Map<Locale, PageWords> words) {}
 
     private BrowserPage() {}
 
@@ -26,93 +32,142 @@ public final class BrowserPage {
     @JSExport
     public static void open(String scenario) {
         PageLab lab = new PageLab(scenario);
+        PagePlayer player = new PagePlayer(lab);
         OPEN.clear();
-        EXPERIMENTS.clear();
-        OPEN.add(lab);
+        OPEN.add(new Open(lab, player, new PagePicture(lab, player), new PageLesson(lab), new HashMap<>()));
     }
 
+    /** The present of the lab. */
     @JSExport
     public static double now() {
-        return lab().now();
+        return lab().nowMicros() - lab().startMicros();
     }
 
-    /** Lets time go by, at most until something happens; returns the moment. */
+    /** The moment that is shown. */
     @JSExport
-    public static double run(double micros) {
-        lab().run((long) micros);
-        return now();
+    public static double moment() {
+        return player().momentMicros() - lab().startMicros();
     }
 
-    /** How long a node waits for an answer. */
+    /** @param speed lab time for each wall time; 0 explains the steps */
     @JSExport
-    public static double timeout() {
-        return lab().timeoutMicros();
+    public static void play(double wallMicros, double speed) {
+        player().play((long) wallMicros, speed);
     }
 
-    /** When the last thing happens that the scenario has in store. */
+    /** Shows a moment. One in the future is simulated first. */
     @JSExport
-    public static double planned() {
-        return lab().plannedMicros();
+    public static void seek(double at) {
+        lab().runTo(clock(at));
+        player().seek(clock(at));
     }
 
-    /** Grows with everything that happens, but for messages. */
+    /** Shows the moment at a place of the timeline's bar; both in pixels. */
     @JSExport
-    public static double turns() {
-        return lab().turns();
+    public static void seekOnBar(double x, double width, String language) {
+        player().seek(words(language).scale(width).time(x));
     }
 
-    /** @param what {@code kill}, {@code boot}, or {@code cut}, which also connects a host that is cut off */
+    /** Goes to a line of the story, from 0. */
     @JSExport
-    public static void act(String what, String host, double at) {
-        lab().act(what, host, (long) at);
+    public static void goTo(int line) {
+        player().goTo(line);
     }
 
-    /** Begins an experiment, written as in lessons; returns its number. */
+    /** Goes to the line before (-1) or after (1). */
+    @JSExport
+    public static void step(int lines) {
+        player().step(lines);
+    }
+
+    /** Presses a button of the latest scene. In the past, another future begins there. */
+    @JSExport
+    public static void press(String id) {
+        OPEN.getFirst().picture().faultOf(id).ifPresent(fault -> {
+            player().prepareMove();
+            lab().deployment().inject(fault);
+        });
+    }
+
+    /** Lets the client send a line such as {@code SET cart 3}; false if it does not take the line. */
+    @JSExport
+    public static boolean send(String line) {
+        if (!KeyClient.takes(line)) {
+            return false;
+        }
+        player().prepareMove();
+        KeyClient.send(lab().deployment(), line);
+        return true;
+    }
+
+    /** As {@link PagePicture#still}; sizes are pixels. */
+    @JSExport
+    public static String still(double width, double height, String language, boolean hasButtons, boolean isExact) {
+        return OPEN.getFirst()
+                .picture()
+                .still(new Viewport(width, height, locale(language), hasButtons, false), isExact);
+    }
+
+    /** As {@link PagePicture#motion}. */
+    @JSExport
+    public static String motion(boolean reducesMotion) {
+        return OPEN.getFirst().picture().motion(reducesMotion);
+    }
+
+    /** As {@link PageWords#json}. */
+    @JSExport
+    public static String sentences(String language, boolean isAsking, boolean showsResult) {
+        return words(language).json(isAsking, showsResult);
+    }
+
+    /** As {@link PageWords#phases}. */
+    @JSExport
+    public static String phases(double width, String language) {
+        return words(language).phases(width);
+    }
+
+    /** Begins an experiment in the present, written as in lessons; returns its number. */
     @JSExport
     public static int begin(String text) {
-        EXPERIMENTS.add(lab().begin(text));
-        return EXPERIMENTS.size() - 1;
+        player().seek(Long.MAX_VALUE);
+        return lesson().begin(text);
     }
 
     /** Goes on with an experiment that waits for something. */
     @JSExport
     public static void skip(int number) {
-        EXPERIMENTS.get(number).skip();
+        lesson().skip(number);
     }
 
-    /** What an experiment waits for, has printed and has led to, as JSON. */
+    /** As {@link PageLesson#experiment}. */
     @JSExport
-    public static String experiment(int number, String language, boolean isAsking) {
-        return EXPERIMENTS.get(number).json(locale(language), isAsking);
+    public static String experiment(int number, String language) {
+        return lesson().experiment(number, locale(language));
     }
 
-    /** The commands of an experiment, as JSON. */
+    /** As {@link PageLesson#commands}. */
     @JSExport
     public static String commands(String text) {
-        return lab().commands(text);
+        return lesson().commands(text);
     }
 
-    /** What happens at a moment and what it waits for, as JSON. */
+    /** As {@link PageLesson#challenge}. */
     @JSExport
-    public static String sentence(double at, String language) {
-        return lab().sentence((long) at, locale(language));
+    public static String challenge(String text, double since, String language) {
+        return lesson().challenge(text, clock(since), locale(language));
     }
 
-    /** Hosts and nodes as JSON. */
+    /** As {@link PageLesson#follow}. */
     @JSExport
-    public static String picture(double at) {
-        return lab().picture((long) at);
+    public static void follow(String replica, String master) {
+        player().prepareMove();
+        lesson().follow(replica, master);
     }
 
-    /** All steps as JSON. */
+    /** As {@link PageLesson#judge}. */
     @JSExport
-    public static String story(String language) {
-        return lab().story(locale(language));
-    }
-
-    @JSExport
-    public static String messages(double from, double to) {
-        return lab().messages((long) from, (long) to);
+    public static String judge(String text, double since, String language) {
+        return lesson().judge(text, clock(since), locale(language));
     }
 
     @JSExport
@@ -120,22 +175,26 @@ public final class BrowserPage {
         return lab().events();
     }
 
+    /** The seed and all moves, in one line. */
     @JSExport
     public static String scenario() {
-        return lab().scenario();
+        return ScenarioText.line(lab().deployment().scenario());
     }
 
-    /** A text of the page itself, whose facts are separated by line breaks. */
+    /**
+     * A text whose facts are separated by line breaks.
+     *
+     * @param bundle {@code Page} for the page's own texts, or else {@code Lesson}, {@code Topology} or {@code Timeline} of the window
+     */
     @JSExport
-    public static String text(String key, String language, String facts) {
-        return Messages.of(BrowserPage.class, "Page", locale(language)).get(key, (Object[]) facts.split("\n", -1));
-    }
-
-    /** The same for the texts around a lesson, which are those of the window. */
-    @JSExport
-    public static String lessonText(String key, String language, String facts) {
-        return Messages.of(ExperimentWords.class, "Lesson", locale(language))
-                .get(key, (Object[]) facts.split("\n", -1));
+    public static String text(String bundle, String key, String language, String facts) {
+        Class<?> owner = switch (bundle) {
+            case "Lesson" -> ExperimentWords.class;
+            case "Topology" -> ClientLine.class;
+            case "Timeline" -> Phase.class;
+            default -> BrowserPage.class;
+        };
+        return Messages.of(owner, bundle, locale(language)).get(key, (Object[]) facts.split("\n", -1));
     }
 
     /** The hash by which two runs are compared, as {@code clusterarium sim replay} prints it. */
@@ -148,7 +207,25 @@ public final class BrowserPage {
         return language.equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
     }
 
+    private static long clock(double at) {
+        return lab().startMicros() + (long) at;
+    }
+
     private static PageLab lab() {
-        return OPEN.getFirst();
+        return OPEN.getFirst().lab();
+    }
+
+    private static PagePlayer player() {
+        return OPEN.getFirst().player();
+    }
+
+    private static PageLesson lesson() {
+        return OPEN.getFirst().lesson();
+    }
+
+    private static PageWords words(String language) {
+        return OPEN.getFirst()
+                .words()
+                .computeIfAbsent(locale(language), locale -> new PageWords(lab(), player(), locale));
     }
 }

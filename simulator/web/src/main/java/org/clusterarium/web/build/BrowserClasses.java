@@ -27,6 +27,9 @@ final class BrowserClasses {
             "org.clusterarium.views.chaos.Chaos",
             "org.clusterarium.views.sentinel.Sentinel",
             "org.clusterarium.views.lesson.Lesson",
+            "org.clusterarium.views.scene.Scene",
+            "org.clusterarium.views.timeline.Timeline",
+            "org.clusterarium.views.topology.Topology",
             "org.clusterarium.web.browser.Page");
 
     private BrowserClasses() {}

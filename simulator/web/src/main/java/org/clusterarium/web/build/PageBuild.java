@@ -1,10 +1,7 @@
 package org.clusterarium.web.build;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -12,25 +9,21 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Compiles the simulator for browsers and writes the pages without their scenario. Compiles only if a class has changed that is in the pages.
  *
- * <p>Arguments: folder of this module, and whether to compile if something changed. If not, old pages are deleted, so that
- * the program never saves a page that simulates something else than itself.
+ * <p>Arguments: folder of this module, whether to compile if something changed, and the public address of the pages, if they have one. Without compiling, old
+ * pages are deleted, so that the program never saves a page that simulates something else than itself.
  */
 public final class PageBuild {
     private static final String RESULT = "classes/clusterarium-page";
@@ -48,10 +41,11 @@ public final class PageBuild {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new PageBuild(Path.of(arguments[0])).update(Boolean.parseBoolean(arguments[1]));
+        new PageBuild(Path.of(arguments[0]))
+                .update(Boolean.parseBoolean(arguments[1]), arguments.length > 2 ? arguments[2] : "");
     }
 
-    private void update(boolean compiles) throws IOException {
+    private void update(boolean compiles, String address) throws IOException {
         Path stamp = target.resolve("page/stamp");
         List<String> last = Files.exists(stamp) ? Files.readAllLines(stamp) : List.of("");
         if (!last.getFirst().equals(hash(last.subList(1, last.size())))) {
@@ -65,7 +59,7 @@ public final class PageBuild {
             lines.addFirst(hash(lines));
             Files.write(stamp, lines);
         }
-        PageTemplate template = new PageTemplate(project.resolve("src/main/page"));
+        PageTemplate template = new PageTemplate(project.resolve("src/main/page"), address);
         Path result = Files.createDirectories(target.resolve(RESULT));
         Files.writeString(result.resolve("wasm.html"), template.withWasm(target.resolve("page/" + WASM)));
         Files.writeString(result.resolve("javascript.html"), template.withScript(target.resolve("page/" + SCRIPT)));
@@ -166,54 +160,6 @@ public final class PageBuild {
                     files.put(name, Files.readAllBytes(file));
                 }
             }
-        }
-    }
-
-    /** Puts everything that a page needs into one file. Only the scenario is missing. */
-    static final class PageTemplate {
-        private static final String WASM_RUNTIME = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
-
-        private final Path sources;
-
-        PageTemplate(Path sources) {
-            this.sources = sources;
-        }
-
-        String withWasm(Path wasm) throws IOException {
-            try (InputStream runtime =
-                    Objects.requireNonNull(PageTemplate.class.getResourceAsStream(WASM_RUNTIME), WASM_RUNTIME)) {
-                return page("wasm", new String(runtime.readAllBytes(), StandardCharsets.UTF_8), wasm);
-            }
-        }
-
-        String withScript(Path script) throws IOException {
-            return page("javascript", "", script);
-        }
-
-        private String page(String kind, String runtime, Path code) throws IOException {
-            return source("page.html")
-                    .replace("/*STYLE*/", source("page.css") + source("lesson.css"))
-                    .replace("/*RUNTIME*/", runtime)
-                    .replace("/*KIND*/", kind)
-                    .replace("/*SCRIPT*/", source("picture.js") + source("lesson.js") + source("page.js"))
-                    .replace("/*CODE*/", packed(Files.readAllBytes(code)));
-        }
-
-        private String source(String name) throws IOException {
-            return Files.readString(sources.resolve(name));
-        }
-
-        /** Browsers unpack it in a few milliseconds. */
-        private static String packed(byte[] content) throws IOException {
-            ByteArrayOutputStream packed = new ByteArrayOutputStream();
-            try (GZIPOutputStream gzip = new GZIPOutputStream(packed) {
-                {
-                    def.setLevel(Deflater.BEST_COMPRESSION);
-                }
-            }) {
-                gzip.write(content);
-            }
-            return Base64.getEncoder().encodeToString(packed.toByteArray());
         }
     }
 }

@@ -1,4 +1,4 @@
-package org.clusterarium.views.topology;
+package org.clusterarium.views.scene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,6 @@ import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
-import org.clusterarium.views.scene.SampleShapes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

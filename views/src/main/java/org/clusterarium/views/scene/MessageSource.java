@@ -1,8 +1,7 @@
-package org.clusterarium.views.topology;
+package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,103 +9,73 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableSet;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
-import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.scene.LiveScene;
-import org.clusterarium.views.scene.MessageKind;
-import org.clusterarium.views.scene.Moment;
-import org.clusterarium.views.scene.Motion;
-import org.clusterarium.views.scene.Particle;
-import org.clusterarium.views.scene.ParticlePositions;
-import org.clusterarium.views.scene.SentinelMessages;
 
-/** Picks the messages that are on their way at the window's moment from the timeline. Needs no toolkit. */
-final class MessageSource {
+/** Picks the messages that are on their way at a moment from the timeline. */
+public final class MessageSource {
     /** More messages than this are drawn as the intensity of links. */
     private static final int MAX_PARTICLES = 500;
     /** Among more nodes, only the messages of one are shown. */
-    static final int MANY_NODES = 12;
+    private static final int MANY_NODES = 12;
 
     private static final long SECOND = 1_000_000;
 
-    private final MomentViewModel moment;
-    private final ObservableSet<MessageKind> hidden = FXCollections.observableSet(EnumSet.noneOf(MessageKind.class));
     private final NodeTraffic ofObserved = new NodeTraffic();
 
-    MessageSource(MomentViewModel moment) {
-        this.moment = moment;
-    }
-
-    ObservableSet<MessageKind> hidden() {
-        return hidden;
-    }
-
-    /** The message that a simulation has just sent or delivered, if it stands because of that. */
-    Optional<Particle> step() {
-        long now = moment.timeMicros().get();
-        boolean stands = moment.live().get()
-                && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
-        return moment.timeline().filter(any -> stands).stream()
-                .flatMap(timeline -> timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, now + 1).stream())
-                .filter(message ->
-                        message.timeMicros() == now || message.receivedMicros().orElse(now - 1) == now)
-                .findFirst()
-                .map(message -> ParticlePositions.step(message, now));
-    }
-
     /**
-     * Adds the messages to a picture.
+     * What the user wants to see.
      *
      * @param pointed the node that the user looks at
-     * @param asFlows whether lines replace them
+     * @param hidden kinds that the legend has switched off
+     * @param asFlows whether lines replace the messages
      */
-    void addTo(Motion motion, LiveScene scene, Moment shown, Optional<NodeId> pointed, boolean asFlows) {
-        long now = moment.timeMicros().get();
-        Optional<Timeline> timeline = moment.timeline();
-        // a window that watches real servers all day shall cost next to nothing; any news wakes it up
-        boolean rests = moment.unattended().get()
-                && moment.live().get()
-                && moment.deployment().get().flatMap(Deployment::remote).isPresent();
-        if (timeline.isEmpty() || rests) {
-            return;
-        }
-        List<BusTraffic> sent = sent(timeline.get(), scene, pointed).stream()
-                .filter(message -> !hidden.contains(MessageKind.of(message.type())))
+    public record Wishes(Optional<NodeId> pointed, Set<MessageKind> hidden, boolean asFlows) {}
+
+    /** The message that was sent or delivered in this very microsecond. */
+    public static Optional<Particle> step(Timeline timeline, long nowMicros) {
+        return timeline.traffic(nowMicros - ParticlePositions.MAX_SHOWN_MICROS, nowMicros + 1).stream()
+                .filter(message -> message.timeMicros() == nowMicros
+                        || message.receivedMicros().orElse(nowMicros - 1) == nowMicros)
+                .findFirst()
+                .map(message -> ParticlePositions.step(message, nowMicros));
+    }
+
+    /** @param messageMicros the time of the messages with words; see {@link SlowMotion} */
+    public void addTo(Motion motion, Timeline timeline, long messageMicros, Wishes wishes) {
+        long now = motion.nowMicros();
+        List<BusTraffic> sent = sent(timeline, motion, messageMicros, wishes.pointed()).stream()
+                .filter(message -> !wishes.hidden().contains(MessageKind.of(message.type())))
                 .toList();
-        List<Particle> ofSentinels = SentinelMessages.at(timeline.get(), now, moment.messageMicros()).stream()
-                .filter(message -> !hidden.contains(message.kind()))
+        List<Particle> ofSentinels = SentinelMessages.at(timeline, now, messageMicros).stream()
+                .filter(message -> !wishes.hidden().contains(message.kind()))
                 .toList();
-        if (asFlows || sent.size() > MAX_PARTICLES) {
+        if (wishes.asFlows() || sent.size() > MAX_PARTICLES) {
             addFlows(motion, sent, now);
             ofSentinels.stream()
                     .filter(message -> !message.kind().isGossip())
                     .forEach(message -> motion.addMessage(message.at(0.5)));
         } else {
-            inTurn(particles(sent, shown, now)).forEach(motion::addMessage);
+            inTurn(particles(sent, motion.scene().moment(), now, messageMicros)).forEach(motion::addMessage);
             ofSentinels.forEach(motion::addMessage);
         }
     }
 
     /** Among many nodes those of one: that which the user looks at, or else the scene's protagonist. */
-    private List<BusTraffic> sent(Timeline timeline, LiveScene scene, Optional<NodeId> pointed) {
-        long now = moment.timeMicros().get();
-        if (scene.actors().size() <= MANY_NODES) {
-            return timeline.traffic(now - ParticlePositions.MAX_SHOWN_MICROS, moment.messageMicros() + 1);
+    private List<BusTraffic> sent(Timeline timeline, Motion motion, long messageMicros, Optional<NodeId> pointed) {
+        if (motion.scene().actors().size() <= MANY_NODES) {
+            return timeline.traffic(motion.nowMicros() - ParticlePositions.MAX_SHOWN_MICROS, messageMicros + 1);
         }
-        return pointed.or(scene::protagonist)
-                .map(node -> ofObserved.until(timeline, node, moment.messageMicros()))
+        return pointed.or(motion.scene()::protagonist)
+                .map(node -> ofObserved.until(timeline, node, messageMicros))
                 .orElse(List.of());
     }
 
-    private List<Particle> particles(List<BusTraffic> sent, Moment shown, long now) {
+    private static List<Particle> particles(List<BusTraffic> sent, Moment shown, long now, long messageMicros) {
         Set<NodeId> slowed = shown.faults().all().stream()
                 .flatMap(fault -> fault instanceof Fault.SlowLine slow ? Stream.of(slow.host()) : Stream.empty())
                 .flatMap(name -> shown.snapshot().hosts().stream()
@@ -123,7 +92,7 @@ final class MessageSource {
             boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
             MessageKind kind = MessageKind.of(message.type());
             long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
-            ParticlePositions.at(message, kind.isGossip() ? now : moment.messageMicros(), least)
+            ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, least)
                     .map(one -> one.about(failed(message, counted)))
                     .ifPresent(particles::add);
         }

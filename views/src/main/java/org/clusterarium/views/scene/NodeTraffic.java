@@ -1,4 +1,4 @@
-package org.clusterarium.views.topology;
+package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
-import org.clusterarium.views.scene.ParticlePositions;
 
 /**
  * The messages of one node among many. 200 nodes send 30,000 messages in the time for which one is drawn, and to search them takes longer than a frame. So

@@ -1,0 +1,75 @@
+package org.clusterarium.model.lesson;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.text.QuotedWords;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.KeyTrail;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.KeyFollower;
+
+/** The client in the picture of a lab. Like {@code redis-cli -c}, it follows redirections, and stays with the node that it asked last. */
+public final class KeyClient {
+    private static final String KEY = "cart";
+    private static final int FIRST_VALUE = 3;
+
+    private KeyClient() {}
+
+    /** The line that a click sends: a SET of the followed key with a new value. */
+    public static String suggestion(Deployment lab) {
+        Optional<KeyTrail> trail = KeyTrail.at(lab.timeline(), lab.timeline().endMicros());
+        String key = trail.map(KeyTrail::key)
+                .filter(name -> name.matches("[\\w{}:.-]+"))
+                .orElse(KEY);
+        long value = trail.flatMap(KeyTrail::write)
+                .flatMap(KeyTrail.Write::value)
+                .filter(text -> text.matches("[0-9]{1,9}"))
+                .map(text -> Long.parseLong(text) + 1)
+                .orElse((long) FIRST_VALUE);
+        return "SET " + key + " " + value;
+    }
+
+    /** Whether {@link #send} takes the line; see {@link KeyFollower#follows}. */
+    public static boolean takes(String line) {
+        try {
+            List<byte[]> words = QuotedWords.bytes(line);
+            return !words.isEmpty() && KeyFollower.follows(NodeCommand.ofBytes(words));
+        } catch (IllegalArgumentException openQuote) {
+            return false;
+        }
+    }
+
+    /**
+     * Sends a line such as {@code SET cart 3}. The timeline of the lab gets what becomes of it. Nothing is sent to a deployment that follows no keys.
+     *
+     * @throws IllegalArgumentException if it does not {@link #takes take} the line
+     */
+    public static void send(Deployment lab, String line) {
+        if (!takes(line)) {
+            throw new IllegalArgumentException("The client sends SET key value, GET key and DEL key");
+        }
+        lab.follower()
+                .ifPresent(follower -> firstNode(lab, QuotedWords.bytes(line).get(1))
+                        .map(node -> TypedLine.of("redis-cli -c -h " + node.host() + " -p " + node.port() + " " + line))
+                        .ifPresent(typed -> new TypedCommand(typed, follower::send).send()));
+    }
+
+    /** A new client does not know the slots yet. So it begins with a master that does not own the key, and the user sees MOVED. */
+    private static Optional<NodeAddress> firstNode(Deployment lab, byte[] key) {
+        DeploymentSnapshot now = ExperimentDriver.latest(lab);
+        Optional<NodeId> last = KeyTrail.at(lab.timeline(), lab.timeline().endMicros())
+                .map(trail -> trail.latest().node());
+        return now.topology().masters().stream()
+                .min(Comparator.comparing((ClusterNode master) -> !now.answers(master.id()))
+                        .thenComparing(master -> !last.equals(Optional.of(master.id())))
+                        .thenComparing(master -> master.slots().contains(HashSlot.of(key)))
+                        .thenComparing(ClusterNode::address, NodeAddress.BY_HOST_AND_PORT))
+                .map(ClusterNode::address);
+    }
+}

@@ -1,0 +1,78 @@
+package org.clusterarium.model.trace;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.trace.TraceEvent.KeyCommand;
+import org.clusterarium.model.trace.TraceEvent.KeyReply;
+
+/**
+ * The latest command of a {@link KeyTrail}, slowed down for the eye. Its real way takes a millisecond. Times are microseconds of the deployment's clock.
+ *
+ * @param legs in their order; never empty
+ * @param isCutShort whether a fault came after the command. The legs would then show what is no longer so
+ */
+public record KeyJourney(List<Leg> legs, boolean isCutShort) {
+    /** For each leg, and for a copy on its way to another node. */
+    public static final long LEG_MICROS = 900_000;
+
+    /** The direction of a leg. */
+    public enum Way {
+        /** From the client to the slot of the key. */
+        TO_SLOT,
+        TO_NODE,
+        TO_CLIENT
+    }
+
+    /** @param hop the command, with its answer if it has one */
+    public record Leg(Way way, KeyCommand hop, long leavesMicros) {
+        public long arrivesMicros() {
+            return leavesMicros + LEG_MICROS;
+        }
+    }
+
+    /** @param hasSlots false outside a cluster */
+    public static KeyJourney of(KeyTrail trail, boolean hasSlots) {
+        List<Leg> legs = new ArrayList<>();
+        long startMicros = trail.hops().getFirst().sentMicros();
+        if (hasSlots) {
+            legs.add(new Leg(Way.TO_SLOT, trail.hops().getFirst().latest(), startMicros));
+        }
+        for (KeyTrail.Hop hop : trail.hops()) {
+            KeyCommand latest = hop.latest();
+            legs.add(new Leg(
+                    Way.TO_NODE,
+                    latest,
+                    legs.isEmpty() ? startMicros : legs.getLast().arrivesMicros()));
+            if (latest.reply() != KeyReply.PENDING) {
+                legs.add(new Leg(
+                        Way.TO_CLIENT,
+                        latest,
+                        Math.max(latest.timeMicros(), legs.getLast().arrivesMicros())));
+            }
+        }
+        return new KeyJourney(legs, trail.lastFaultMicros() > startMicros);
+    }
+
+    /** The leg on which the command or its answer is; empty before the first one, between two, and after the last. */
+    public Optional<Leg> legAt(long nowMicros) {
+        return legs.stream()
+                .filter(leg -> !isCutShort && leg.leavesMicros() <= nowMicros && nowMicros < leg.arrivesMicros())
+                .findFirst();
+    }
+
+    public long startMicros() {
+        return legs.getFirst().leavesMicros();
+    }
+
+    /** When the last leg ends. */
+    public long endMicros() {
+        return isCutShort ? startMicros() : legs.getLast().arrivesMicros();
+    }
+
+    /** When a copy arrives in the picture. No node has the value before the command has reached its master there. */
+    public long arrivalMicros(KeyTrail.Copy copy) {
+        long reached = copy.sinceMicros() < startMicros() ? Long.MIN_VALUE : endMicros() - LEG_MICROS;
+        return Math.max(reached, copy.sinceMicros()) + (copy.source().isPresent() ? LEG_MICROS : 0);
+    }
+}

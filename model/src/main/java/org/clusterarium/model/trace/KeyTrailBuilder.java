@@ -1,0 +1,161 @@
+package org.clusterarium.model.trace;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.KeyTrail.Copy;
+import org.clusterarium.model.trace.KeyTrail.Hop;
+import org.clusterarium.model.trace.KeyTrail.Loss;
+import org.clusterarium.model.trace.KeyTrail.Write;
+import org.clusterarium.model.trace.TraceEvent.KeyCommand;
+import org.clusterarium.model.trace.TraceEvent.KeyCopies;
+import org.clusterarium.model.trace.TraceEvent.KeyCopy;
+import org.clusterarium.model.trace.TraceEvent.KeyReply;
+
+/** Makes a {@link KeyTrail} from events in their order. */
+final class KeyTrailBuilder {
+    /** A client follows a redirection sooner. The same command after a longer time is a new one. */
+    private static final long REDIRECTION_MICROS = 1_000_000;
+
+    private final List<Hop> hops = new ArrayList<>();
+    private final Map<NodeId, Copy> copies = new LinkedHashMap<>();
+    private Optional<Write> write = Optional.empty();
+    private Optional<Loss> loss = Optional.empty();
+    /** The master that should have the write. */
+    private Optional<NodeId> home = Optional.empty();
+    /** Whether that master is a new one, or has restarted. Otherwise only another client can have changed the key. */
+    private boolean isAtRisk;
+
+    private long lastFaultMicros = Long.MIN_VALUE;
+    private long lastEventMicros = Long.MIN_VALUE;
+
+    Optional<KeyTrail> trail() {
+        return hops.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KeyTrail(List.copyOf(hops), copies, write, loss, lastFaultMicros, lastEventMicros));
+    }
+
+    void add(TraceEvent event) {
+        if (event instanceof KeyCommand command) {
+            add(command);
+        } else if (event instanceof KeyCopies seen) {
+            if (isFollowed(seen.key())) {
+                add(seen);
+            }
+        } else if (!hops.isEmpty()) {
+            lastEventMicros = event.timeMicros();
+            disturb(event);
+        }
+    }
+
+    private boolean isFollowed(String key) {
+        return !hops.isEmpty() && hops.getLast().latest().key().equals(key);
+    }
+
+    private void disturb(TraceEvent event) {
+        switch (event) {
+            case TraceEvent.FaultInjected it -> lastFaultMicros = it.timeMicros();
+            case TraceEvent.Promoted it -> replace(it.formerMaster(), it.node());
+            case TraceEvent.BecameReplica it -> replace(it.node(), it.master());
+            case TraceEvent.ProcessChanged it when it.state() == ProcessState.KILLED -> replace(it.node(), it.node());
+            default -> {}
+        }
+    }
+
+    private void replace(NodeId former, NodeId successor) {
+        if (home.equals(Optional.of(former))) {
+            home = Optional.of(successor);
+            isAtRisk = true;
+        }
+    }
+
+    private void add(KeyCommand command) {
+        if (command.reply() == KeyReply.PENDING) {
+            begin(command);
+        } else if (isFollowed(command.key())) {
+            KeyCommand open = hops.getLast().latest();
+            if (open.node().equals(command.node()) && open.words().equals(command.words())) {
+                hops.add(new Hop(hops.removeLast().sentMicros(), command));
+            }
+            if (command.reply() == KeyReply.DONE) {
+                acknowledge(command);
+            }
+        }
+    }
+
+    private void begin(KeyCommand command) {
+        if (!isFollowed(command.key())) {
+            copies.clear();
+            write = Optional.empty();
+            loss = Optional.empty();
+            home = Optional.empty();
+            hops.clear();
+        } else if (!redirects(hops.getLast().latest(), command)) {
+            hops.clear();
+        }
+        hops.add(new Hop(command.timeMicros(), command));
+    }
+
+    private static boolean redirects(KeyCommand answer, KeyCommand next) {
+        return (answer.reply() == KeyReply.MOVED || answer.reply() == KeyReply.ASK)
+                && answer.words().equals(next.words())
+                && !answer.node().equals(next.node())
+                && next.timeMicros() - answer.timeMicros() < REDIRECTION_MICROS;
+    }
+
+    private void acknowledge(KeyCommand command) {
+        Optional<String> value = command.words().stream().skip(2).findFirst();
+        write = Optional.of(new Write(command.node(), value));
+        loss = Optional.empty();
+        home = Optional.of(command.node());
+        isAtRisk = false;
+        change(command.node(), value, command.timeMicros(), Optional.empty());
+    }
+
+    private void add(KeyCopies seen) {
+        boolean hasChanged = false;
+        for (KeyCopy copy : seen.copies()) {
+            Optional<NodeId> source =
+                    copy.master().or(() -> home).filter(other -> isWritten(copy) && !other.equals(copy.node()));
+            hasChanged |= change(copy.node(), copy.value(), seen.timeMicros(), source);
+        }
+        long lostMicros = loss.isPresent() && !hasChanged ? loss.get().timeMicros() : seen.timeMicros();
+        seen.copies().stream()
+                .filter(copy ->
+                        home.equals(Optional.of(copy.node())) && copy.master().isEmpty())
+                .findFirst()
+                .ifPresent(own -> judge(own, seen, lostMicros));
+    }
+
+    private void judge(KeyCopy own, KeyCopies seen, long lostMicros) {
+        if (isWritten(own)) {
+            isAtRisk = false;
+            loss = Optional.empty();
+        } else if (isAtRisk) {
+            loss = Optional.of(new Loss(lostMicros, own.node()));
+        } else {
+            // its slot may have moved
+            seen.copies().stream()
+                    .filter(copy -> copy.master().isEmpty() && isWritten(copy))
+                    .findFirst()
+                    .ifPresent(copy -> home = Optional.of(copy.node()));
+        }
+    }
+
+    private boolean isWritten(KeyCopy copy) {
+        return write.filter(known -> known.value().equals(copy.value())).isPresent();
+    }
+
+    /** Returns whether that is news. */
+    private boolean change(NodeId node, Optional<String> value, long micros, Optional<NodeId> source) {
+        Optional<String> before = Optional.ofNullable(copies.get(node)).flatMap(Copy::value);
+        if (!before.equals(value)) {
+            copies.put(node, new Copy(value, before, micros, source));
+        }
+        return !before.equals(value);
+    }
+}

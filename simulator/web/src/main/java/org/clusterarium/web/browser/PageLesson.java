@@ -1,0 +1,122 @@
+package org.clusterarium.web.browser;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.Challenge;
+import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.lesson.NodeReferences;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.Origin;
+import org.clusterarium.simulator.virtual.ChallengeJudge;
+import org.clusterarium.simulator.virtual.VirtualExperiment;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.simulator.virtual.VirtualTerminal;
+import org.clusterarium.views.lesson.ChallengeWords;
+import org.clusterarium.views.lesson.ExperimentWords;
+import org.clusterarium.views.words.NodeNames;
+
+/** The experiments and challenges of a lesson, carried out and judged by the same code as in the window. Results are JSON. */
+final class PageLesson {
+    private final PageLab lab;
+    private final List<Begun> begun = new ArrayList<>();
+
+    private record Begun(boolean disturbs, VirtualExperiment experiment) {}
+
+    PageLesson(PageLab lab) {
+        this.lab = lab;
+    }
+
+    /** Returns the number of the experiment. */
+    int begin(String text) {
+        begun.add(new Begun(Experiment.read(text, 1).disturbs(), lab.begin(text)));
+        return begun.size() - 1;
+    }
+
+    void skip(int number) {
+        begun.get(number).experiment().skip();
+    }
+
+    /** What an experiment waits for, has printed and has led to. */
+    String experiment(int number, Locale language) {
+        VirtualExperiment one = begun.get(number).experiment();
+        boolean disturbs = begun.get(number).disturbs();
+        ExperimentWords words = new ExperimentWords(language);
+        JsonText json = new JsonText().begin('{').put("done", one.result().isPresent());
+        json.put("problem", one.problem()).put("disturbs", disturbs);
+        json.put("waiting", one.isRunning() ? words.waiting(one.run()) : "");
+        json.name("outcome").begin('[');
+        one.result()
+                .filter(any -> disturbs)
+                .map(words::outcome)
+                .orElse(List.of())
+                .forEach(json::value);
+        json.end(']').name("typed").begin('[');
+        for (ExperimentRun.Typed typed : one.run().typed()) {
+            json.begin('{')
+                    .put("line", typed.line())
+                    .put("output", typed.output())
+                    .end('}');
+        }
+        return json.end(']').end('}').toString();
+    }
+
+    /** The commands of an experiment with the addresses of the lab. */
+    String commands(String text) {
+        JsonText json = new JsonText().begin('[');
+        for (Experiment.Step step : Experiment.read(text, 1).steps()) {
+            if (step instanceof Experiment.Type typed) {
+                json.value(NodeReferences.preview(typed.line(), lab.deployment(), Optional.empty()));
+            }
+        }
+        return json.end(']').toString();
+    }
+
+    /** The moves since a moment of the lab's clock, and the nodes that the reader may place. */
+    String challenge(String text, long sinceMicros, Locale language) {
+        Challenge challenge = Challenge.read(text, 1);
+        DeploymentSnapshot now = lab.deployment().latest();
+        NodeNames names = NodeNames.of(now);
+        List<Fault> moves = Challenge.moves(lab.timeline(), sinceMicros);
+        JsonText json =
+                new JsonText().begin('{').put("moves", new ChallengeWords(language).moves(challenge, moves, names));
+        json.name("nodes").begin('[');
+        now.topology().nodes().stream()
+                .filter(any -> challenge.allowsReplicate())
+                .sorted(Comparator.comparing(node -> names.of(node.id())))
+                .forEach(node -> json.begin('{')
+                        .put("id", node.id().value())
+                        .put("name", names.of(node.id()))
+                        .put("master", node.masterId().map(NodeId::value).orElse(""))
+                        .end('}'));
+        return json.end(']').end('}').toString();
+    }
+
+    /** Lets a replica follow a master; both by their ids. */
+    void follow(String replica, String master) {
+        ClusterTopology topology = lab.deployment().latest().topology();
+        new VirtualTerminal(lab.deployment())
+                .type(Challenge.replicate(
+                        topology.node(new NodeId(replica)).orElseThrow(),
+                        topology.node(new NodeId(master)).orElseThrow()));
+    }
+
+    /** What the simulator says about the moves since a moment of the lab's clock. */
+    String judge(String text, long sinceMicros, Locale language) {
+        VirtualLab played = lab.deployment();
+        Challenge.Verdict verdict = ChallengeJudge.judge(
+                Challenge.read(text, 1), played.scenario(), new Origin(played, played.nowMicros()), sinceMicros);
+        JsonText json = new JsonText().begin('{').put("solved", verdict instanceof Challenge.Verdict.Solved);
+        json.name("sentences").begin('[');
+        new ChallengeWords(language)
+                .verdict(verdict, NodeNames.of(played.latest()))
+                .forEach(json::value);
+        return json.end(']').end('}').toString();
+    }
+}

@@ -1,0 +1,124 @@
+package org.clusterarium.web.browser;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.MessageSource;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.SceneSvg;
+import org.clusterarium.views.scene.Switch;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.topology.ClientLine;
+import org.clusterarium.views.words.FaultWords;
+import org.clusterarium.views.words.Messages;
+
+/** The window's scene at the moment of a page, as SVG. */
+final class PagePicture {
+    /** Labels that count the seconds change in such steps. */
+    private static final long TICK_MICROS = 100_000;
+
+    private final PageLab lab;
+    private final PagePlayer player;
+    private final MessageSource messages = new MessageSource();
+    private List<Object> madeFrom = List.of();
+    private Optional<LiveScene> scene = Optional.empty();
+
+    PagePicture(PageLab lab, PagePlayer player) {
+        this.lab = lab;
+        this.player = player;
+    }
+
+    /**
+     * What stands still, and the buttons of the hosts, as JSON. Empty if the scene is the same as at the call before.
+     *
+     * @param isExact whether a millisecond matters, as when time stands
+     */
+    String still(Viewport viewport, boolean isExact) {
+        long now = player.momentMicros();
+        boolean changesAlways = isExact || scene.filter(LiveScene::isSwinging).isPresent();
+        long tick = changesAlways ? now : now / TICK_MICROS * TICK_MICROS;
+        List<Object> wanted = List.of(
+                viewport,
+                lab.timeline(),
+                tick,
+                lab.timeline().events(tick, now + 1).size());
+        if (wanted.equals(madeFrom)) {
+            return "";
+        }
+        madeFrom = wanted;
+        LiveScene made = new LiveScene(lab.moment(now), Focus.NONE, viewport);
+        scene = Optional.of(made);
+        JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
+        json.name("switches").begin('[');
+        Messages texts = Messages.of(ClientLine.class, "Topology", viewport.language());
+        made.switches().stream().filter(one -> one.kind() != Switch.Kind.CUT).forEach(one -> write(json, one, texts));
+        return json.end(']').end('}').toString();
+    }
+
+    private void write(JsonText json, Switch one, Messages texts) {
+        Fault fault = fault(one);
+        boolean isPower = one.kind() == Switch.Kind.KILL || one.kind() == Switch.Kind.BOOT;
+        json.begin('{')
+                .put("id", id(one))
+                .put("icon", isPower ? "power" : joins(one) ? "join" : "cut")
+                .put("text", isPower ? texts.get("switch." + one.kind()) : "")
+                .put("label", new FaultWords(texts.locale()).of(fault))
+                .put("left", Math.round(one.box().left()))
+                .put("top", Math.round(one.box().top()))
+                .put("width", Math.round(one.box().width()))
+                .put("height", Math.round(one.box().height()))
+                .end('}');
+    }
+
+    /** The same for Kill and Boot, so that the button keeps the focus. */
+    private static String id(Switch one) {
+        String place = switch (one.kind()) {
+            case KILL, BOOT -> "power-";
+            case MENU -> "link-";
+            default -> "gap-";
+        };
+        return place + one.host();
+    }
+
+    private boolean joins(Switch one) {
+        return one.kind() == Switch.Kind.CONNECT || faults().cutOff().contains(one.host());
+    }
+
+    private LastingFaults faults() {
+        return LastingFaults.at(lab.timeline(), player.momentMicros());
+    }
+
+    /** A page has no menu of faults. Its button cuts the host off, or connects it. */
+    private Fault fault(Switch one) {
+        return one.fault().orElseGet(() -> faults().turning(one.host()));
+    }
+
+    /** What the button with this id does in the latest scene; empty if it has none. */
+    Optional<Fault> faultOf(String id) {
+        return scene.stream()
+                .flatMap(shown -> shown.switches().stream())
+                .filter(one -> id(one).equals(id))
+                .findFirst()
+                .map(this::fault);
+    }
+
+    /**
+     * What moves in the latest scene.
+     *
+     * @param reducesMotion whether lines replace the messages
+     */
+    String motion(boolean reducesMotion) {
+        Motion motion = new Motion(scene.orElseThrow(), player.momentMicros());
+        motion.addFollowedKey();
+        messages.addTo(
+                motion,
+                lab.timeline(),
+                player.messageMicros(),
+                new MessageSource.Wishes(Optional.empty(), Set.of(), reducesMotion));
+        return SceneSvg.of(motion);
+    }
+}

@@ -1,0 +1,100 @@
+package org.clusterarium.views.chaos;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.scene.StepPace;
+import org.clusterarium.views.words.Messages;
+
+/** Chooses the large sentence, in the window and in web pages: the step that is explained, news of the followed key, or else what happens now. Needs no toolkit. */
+public final class Narrator {
+    /** The picture shows these with the next snapshot only. */
+    private static final Set<StoryKind> POLLED =
+            Set.of(StoryKind.FAULT, StoryKind.REPAIR, StoryKind.PROMOTED, StoryKind.RETURNED_AS_REPLICA);
+
+    private static final long POLL_MICROS = 1_000_000;
+
+    private final Messages texts;
+    private final StoryFormatter stories;
+    private final MomentWriter moments;
+    private final KeySentences keys;
+
+    /**
+     * A sentence of a story.
+     *
+     * @param timeMicros from when on the picture shows it, on the deployment's clock
+     */
+    public record Line(long timeMicros, StorySentence sentence) {}
+
+    public Narrator(Locale language) {
+        texts = Messages.of(Narrator.class, "Chaos", language);
+        stories = new StoryFormatter(language);
+        moments = new MomentWriter(language);
+        keys = new KeySentences(texts);
+    }
+
+    /** @param resting the step of {@link #explained} at which the moment rests */
+    public MomentSentence say(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
+        return resting.flatMap(step -> explained(timeline, step.timeMicros()).stream()
+                        .filter(line -> line.timeMicros() == step.timeMicros())
+                        .skip(step.place())
+                        .findFirst())
+                .map(line -> say(line.sentence()))
+                .or(() -> keys.write(timeline, nowMicros))
+                .orElseGet(() -> moments.write(timeline, nowMicros));
+    }
+
+    /** A sentence of a story, with its reason. */
+    public MomentSentence say(StorySentence sentence) {
+        return new MomentSentence(sentence.text() + texts.get("moment.stop"), sentence.why());
+    }
+
+    /** The lines that have a reason, from a moment on. */
+    public List<Line> explained(Timeline timeline, long sinceMicros) {
+        return lines(timeline, sinceMicros).stream()
+                .filter(line -> !line.sentence().why().isEmpty())
+                .toList();
+    }
+
+    /** The lines of all stories from a moment on, in order. A line that the picture cannot show yet is left out, with all after it. */
+    public List<Line> lines(Timeline timeline, long sinceMicros) {
+        List<FailoverStory> told = new ArrayList<>();
+        Optional<FailoverStory> story = FailoverStory.whole(timeline, timeline.endMicros());
+        while (story.isPresent()) {
+            told.addFirst(story.get());
+            long before = story.get().startMicros() - 1;
+            story = before < sinceMicros - POLL_MICROS ? Optional.empty() : FailoverStory.whole(timeline, before);
+        }
+        List<Line> lines = new ArrayList<>();
+        DeploymentSnapshot last = timeline.snapshotAt(timeline.endMicros());
+        for (FailoverStory one : told) {
+            for (StorySentence sentence : stories.sentences(Optional.of(one), last, timeline)) {
+                long shown = shownMicros(timeline, one.startMicros() + sentence.sinceFaultMicros(), sentence.kind());
+                lines.add(new Line(
+                        lines.isEmpty()
+                                ? shown
+                                : Math.max(shown, lines.getLast().timeMicros()),
+                        sentence));
+            }
+        }
+        return lines.stream()
+                .filter(line -> line.timeMicros() >= sinceMicros && line.timeMicros() < Long.MAX_VALUE)
+                .toList();
+    }
+
+    private static long shownMicros(Timeline timeline, long micros, StoryKind kind) {
+        if (!POLLED.contains(kind)) {
+            return micros;
+        }
+        return timeline.snapshots(micros, micros + POLL_MICROS).stream()
+                .map(DeploymentSnapshot::timeMicros)
+                .findFirst()
+                .orElse(timeline.endMicros() < micros + POLL_MICROS ? Long.MAX_VALUE : micros);
+    }
+}

@@ -1,0 +1,54 @@
+package org.clusterarium.views.chaos;
+
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.views.words.Messages;
+
+/** Gives the steps of one story their reasons, in their order. After each fault, it gives each reason once. */
+final class StepReasons {
+    private final Messages texts;
+    private final boolean isCluster;
+    private final Set<String> given = new HashSet<>();
+
+    /** @param texts of the bundle {@code Chaos} */
+    StepReasons(Messages texts, boolean isCluster) {
+        this.texts = texts;
+        this.isCluster = isCluster;
+    }
+
+    /** Empty if the step needs no reason. */
+    String of(StoryStep step) {
+        if (step.fault().isPresent()) {
+            given.clear();
+        }
+        String key = "why." + name(step);
+        String chosen = !isCluster && texts.has(key + ".sentinels") ? key + ".sentinels" : key;
+        return texts.has(chosen) && (given.add(chosen) || step.kind() == StoryKind.VOTE) ? texts.get(chosen) : "";
+    }
+
+    private static String name(StoryStep step) {
+        return switch (step.kind()) {
+            case FAULT, REPAIR -> step.fault().map(StepReasons::name).orElse("");
+            case SENTINEL_EVENT -> step.news().orElseThrow().event();
+            case CLUSTER_DOWN -> step.count() > 0 ? "uncovered" : "minority";
+            // a vote is explained when the candidate has counted it
+            case VOTE -> step.needed() > 0 ? "vote" : "";
+            default -> step.kind().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    private static String name(Fault fault) {
+        if (fault instanceof Fault.KillHost || fault instanceof Fault.KillNode) {
+            return "kill";
+        } else if (fault instanceof Fault.BootHost || fault instanceof Fault.BootNode) {
+            return "boot";
+        } else if (fault instanceof Fault.HealPartition) {
+            return "connect";
+        }
+        return fault instanceof Fault.Cut ? "cut" : "";
+    }
+}

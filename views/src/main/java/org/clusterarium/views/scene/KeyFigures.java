@@ -1,0 +1,207 @@
+package org.clusterarium.views.scene;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.KeyJourney;
+import org.clusterarium.model.trace.KeyTrail;
+import org.clusterarium.model.trace.TraceEvent.KeyCommand;
+import org.clusterarium.model.trace.TraceEvent.KeyReply;
+import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.scene.Figure.Band;
+import org.clusterarium.views.scene.Figure.Face;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Rect;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.theme.Token;
+
+/** Draws the key that the user follows: a mark at its slot, the command and its answers on their way, and a tag at each node that has the key. */
+final class KeyFigures {
+    private static final double HEIGHT = 22;
+    private static final double PADDING = 8;
+    private static final int MAX_LETTERS = 10;
+    /** The client stands above the left end of the picture. */
+    private static final double CLIENT_X = 60;
+
+    private final LiveScene scene;
+    private final KeyTrail trail;
+    private final KeyJourney journey;
+    private final long nowMicros;
+    private final List<Sprite> sprites = new ArrayList<>();
+
+    private record Point(double x, double y) {
+        Point towards(Point other, long leavesMicros, long nowMicros) {
+            double part = Band.ease((nowMicros - leavesMicros) / (double) KeyJourney.LEG_MICROS);
+            return new Point(x + (other.x - x) * part, y + (other.y - y) * part);
+        }
+    }
+
+    KeyFigures(LiveScene scene, KeyTrail trail, long nowMicros) {
+        this.scene = scene;
+        this.trail = trail;
+        this.nowMicros = nowMicros;
+        journey = KeyJourney.of(trail, scene.bar().isPresent());
+        scene.bar().ifPresent(this::markSlot);
+        trail.copies().forEach(this::drawCopy);
+        trail.loss().ifPresent(loss -> tagOf(loss.master()).ifPresent(place -> drawLoss(loss.master(), place)));
+        journey.legAt(nowMicros).ifPresentOrElse(this::drawLeg, this::drawWaiting);
+    }
+
+    List<Sprite> sprites() {
+        return sprites;
+    }
+
+    private void markSlot(SlotBar bar) {
+        if (bar.shown().first() <= trail.slot() && trail.slot() <= bar.shown().last()) {
+            double height = bar.box().height() + 6;
+            Style style = Style.line(Ink.of(Token.BACKGROUND), 1).on(Ink.of(Token.TEXT));
+            sprites.add(new Sprite(
+                    "slot",
+                    Box.around(start().x(), start().y(), 8, height + 2),
+                    List.of(new Rect(Box.around(0, 0, 5, height), 2, style))));
+        }
+    }
+
+    /** Where the client sends from: the slot of the key, or without slots the top of the picture. */
+    private Point start() {
+        return scene.bar()
+                .map(bar -> new Point(
+                        (bar.x(trail.slot()) + bar.x(trail.slot() + 1)) / 2,
+                        bar.box().middleY()))
+                .orElseGet(this::client);
+    }
+
+    private Point client() {
+        return new Point(scene.bounds().left() + CLIENT_X, scene.bounds().top() + HEIGHT / 2);
+    }
+
+    /** At the lower edge of the node, where it covers neither its name nor its ribbon. */
+    private Optional<Point> tagOf(NodeId node) {
+        return scene.layout()
+                .spot(node)
+                .filter(spot -> scene.layout().isInFull(node))
+                .map(spot -> new Point(spot.x(), spot.y() + Math.max(spot.radius() - 2, HEIGHT - 2)));
+    }
+
+    private void drawCopy(NodeId node, KeyTrail.Copy copy) {
+        long arrivalMicros = journey.arrivalMicros(copy);
+        boolean hasArrived = nowMicros >= arrivalMicros;
+        Optional<Point> place = tagOf(node);
+        if (place.isEmpty()
+                || trail.loss().filter(loss -> loss.master().equals(node)).isPresent()) {
+            return;
+        }
+        boolean isDown = scene.actor(node).filter(Actor::isDown).isPresent();
+        (hasArrived ? copy.value() : copy.before()).ifPresent(value -> {
+            boolean isStale = hasArrived && nowMicros > journey.endMicros() && trail.isStale(copy.value());
+            Style style = isDown || isStale ? outlined(isDown ? Token.MUTED : Token.WARN) : solid();
+            add(node, assignment(value), place.get(), style);
+        });
+        long leavesMicros = arrivalMicros - KeyJourney.LEG_MICROS;
+        if (!hasArrived && nowMicros >= leavesMicros) {
+            copy.source()
+                    .flatMap(this::tagOf)
+                    .ifPresent(from -> copy.value()
+                            .ifPresent(value -> add(
+                                    List.of("copy", node),
+                                    assignment(value),
+                                    from.towards(place.get(), leavesMicros, nowMicros),
+                                    solid())));
+        }
+    }
+
+    private void drawLoss(NodeId master, Point place) {
+        String write = trail.write()
+                .flatMap(KeyTrail.Write::value)
+                .map(this::assignment)
+                .orElse("DEL " + cut(trail.key()));
+        add(master, scene.words().text("key.lost", write), place, Style.filled(Ink.of(Token.DANGER)));
+    }
+
+    private void drawLeg(KeyJourney.Leg leg) {
+        Point node = atNode(leg.hop());
+        Point place = switch (leg.way()) {
+            case TO_SLOT -> client().towards(start(), leg.leavesMicros(), nowMicros);
+            case TO_NODE -> start().towards(node, leg.leavesMicros(), nowMicros);
+            case TO_CLIENT -> node.towards(start(), leg.leavesMicros(), nowMicros);
+        };
+        if (leg.way() == KeyJourney.Way.TO_CLIENT) {
+            add("leg", answer(leg.hop()), place, outlined(colour(leg.hop().reply())));
+        } else {
+            add("leg", command(leg.hop()), place, solid());
+        }
+    }
+
+    /** A node that is paused keeps the command. */
+    private void drawWaiting() {
+        if (trail.latest().reply() == KeyReply.PENDING && nowMicros >= journey.endMicros()) {
+            add(
+                    "leg",
+                    command(trail.latest()),
+                    atNode(trail.latest()),
+                    outlined(Token.WARN).dashed(4));
+        }
+    }
+
+    private Point atNode(KeyCommand hop) {
+        return scene.layout()
+                .spot(hop.node())
+                .map(spot -> new Point(spot.x(), spot.y() - spot.radius()))
+                .orElseGet(this::start);
+    }
+
+    private static String command(KeyCommand hop) {
+        return hop.words().stream().map(KeyFigures::cut).collect(Collectors.joining(" "));
+    }
+
+    private String answer(KeyCommand hop) {
+        return switch (hop.reply()) {
+            case DONE -> "OK";
+            case VALUE -> '"' + cut(hop.text()) + '"';
+            case NIL -> "(nil)";
+            case MOVED, ASK -> hop.reply() + " → " + scene.words().names().ofRedirection(hop.text());
+            case REFUSED -> hop.text().split(" ", -1)[0];
+            case PENDING, UNANSWERED -> scene.words().text("key.unanswered");
+        };
+    }
+
+    private static Token colour(KeyReply reply) {
+        return switch (reply) {
+            case DONE, VALUE, NIL -> Token.OK;
+            case MOVED, ASK -> Token.WARN;
+            case PENDING, REFUSED, UNANSWERED -> Token.DANGER;
+        };
+    }
+
+    private String assignment(String value) {
+        return cut(trail.key()) + " = " + cut(value);
+    }
+
+    private static String cut(String word) {
+        return word.length() > MAX_LETTERS ? word.substring(0, MAX_LETTERS - 1) + "…" : word;
+    }
+
+    private static Style solid() {
+        return Style.line(Ink.of(Token.BACKGROUND), 1.5).on(Ink.of(Token.TEXT));
+    }
+
+    private static Style outlined(Token colour) {
+        return Style.line(Ink.of(colour), 1.5).on(Ink.of(Token.SURFACE));
+    }
+
+    private void add(Object name, String text, Point centre, Style style) {
+        double letters = Math.ceil(TextWidths.of(text, Face.BOLD));
+        double width = letters + 2 * PADDING;
+        Box bounds = scene.bounds();
+        double x = Math.max(bounds.left() + width / 2, Math.min(centre.x(), bounds.right() - width / 2));
+        Ink ink = style.fill().token() == Token.SURFACE ? style.stroke() : Ink.of(Token.BACKGROUND);
+        sprites.add(new Sprite(
+                List.of("key", name),
+                Box.around(x, centre.y(), width + 2, HEIGHT + 2),
+                List.of(
+                        new Rect(Box.around(0, 0, width, HEIGHT), 4, style),
+                        new Figure.Words(text, Box.around(0, 0, letters, Face.BOLD.lineHeight()), Face.BOLD, ink))));
+    }
+}

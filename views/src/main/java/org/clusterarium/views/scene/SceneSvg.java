@@ -1,0 +1,171 @@
+package org.clusterarium.views.scene;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.views.scene.Figure.Band;
+import org.clusterarium.views.scene.Figure.Disc;
+import org.clusterarium.views.scene.Figure.Hatch;
+import org.clusterarium.views.scene.Figure.Ink;
+import org.clusterarium.views.scene.Figure.Rect;
+import org.clusterarium.views.scene.Figure.Section;
+import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.theme.Token;
+
+/** Paints figures as elements of SVG, for web pages. Colours are the CSS variables of the theme, such as {@code --cl-text}. Sizes are rounded to tenths of a pixel. */
+public final class SceneSvg {
+    private final StringBuilder svg = new StringBuilder();
+
+    private SceneSvg() {}
+
+    /** What stands still: the figures and the labels. */
+    public static String of(LiveScene scene) {
+        SceneSvg painter = new SceneSvg();
+        scene.figures().forEach(painter::paint);
+        painter.svg
+                .append("<g paint-order=\"stroke\" stroke-linejoin=\"round\" stroke-width=\"3\" stroke-opacity=\".75\"")
+                .append(" style=\"stroke:" + colour(Token.RACK) + "\">");
+        scene.labels().forEach(painter::paint);
+        return painter.svg.append("</g>").toString();
+    }
+
+    /** What moves; to be painted above the rest. */
+    public static String of(Motion motion) {
+        SceneSvg painter = new SceneSvg();
+        motion.overlay().forEach(painter::paint);
+        motion.sprites().stream().filter(sprite -> !sprite.hasWords()).forEach(painter::paint);
+        motion.sprites().stream().filter(Sprite::hasWords).forEach(painter::paint);
+        return painter.svg.toString();
+    }
+
+    /** How a style sheet of a page names a colour. */
+    public static String colour(Token token) {
+        return "var(-" + token.cssName() + ")";
+    }
+
+    private void paint(Sprite sprite) {
+        svg.append("<g transform=\"translate("
+                + pair(sprite.box().middleX(), sprite.box().middleY()) + ")\">");
+        sprite.figures().forEach(this::paint);
+        svg.append("</g>");
+    }
+
+    private void paint(Figure figure) {
+        switch (figure) {
+            case Rect it ->
+                shape(
+                        "rect" + put("x", it.box().left()) + put("y", it.box().top())
+                                + put("width", Math.max(0, it.box().width()))
+                                + put("height", Math.max(0, it.box().height())) + put("rx", Math.max(0, it.corner())),
+                        it.style());
+            case Disc it ->
+                shape(
+                        "circle" + put("cx", it.x()) + put("cy", it.y()) + put("r", Math.max(0, it.radius())),
+                        it.style());
+            case Figure.Ring it -> ring(it);
+            case Figure.Words it -> words(it);
+            case Figure.Stroke it -> stroke(it);
+            case Hatch it -> it.lines().forEach(this::stroke);
+            case Band it -> band(it);
+        }
+    }
+
+    /** In two arcs, because one cannot be a whole circle. */
+    private void ring(Figure.Ring ring) {
+        StringBuilder way = new StringBuilder("M" + pair(ring.x(), ring.y() - ring.radius()));
+        for (double angle : new double[] {Math.PI * ring.fraction(), 2 * Math.PI * ring.fraction()}) {
+            way.append("A" + pair(ring.radius(), ring.radius()) + " 0 0 1 ")
+                    .append(pair(
+                            ring.x() + ring.radius() * Math.sin(angle), ring.y() - ring.radius() * Math.cos(angle)));
+        }
+        path(way.toString(), ring.style());
+    }
+
+    /** The length is given, so a text fits its box in any font. */
+    private void words(Figure.Words words) {
+        svg.append("<text" + put("x", words.box().middleX())
+                        + put("y", words.box().middleY() + 0.36 * words.face().size()))
+                .append(put("font-size", words.face().size()) + (words.face().isBold() ? " font-weight=\"700\"" : ""))
+                .append(put("textLength", TextWidths.of(words.text(), words.face())))
+                .append(" lengthAdjust=\"spacingAndGlyphs\" text-anchor=\"middle\" style=\"" + ink("fill", words.ink())
+                        + "\">")
+                .append(words.text().replace("&", "&amp;").replace("<", "&lt;"))
+                .append("</text>");
+    }
+
+    private void stroke(Figure.Stroke line) {
+        Curve curve = line.curve();
+        path(
+                "M" + pair(curve.fromX(), curve.fromY()) + "Q" + pair(curve.controlX(), curve.controlY()) + " "
+                        + pair(line.endX(), line.endY()),
+                line.style());
+        if (line.hasHead()) {
+            String corners = IntStream.range(0, 3)
+                    .mapToDouble(corner -> curve.endAngle() + corner * 2 * Math.PI / 3)
+                    .mapToObj(angle -> pair(
+                            line.endX() + line.head() * Math.cos(angle), line.endY() + line.head() * Math.sin(angle)))
+                    .collect(Collectors.joining("L"));
+            path("M" + corners + "Z", Style.filled(line.style().stroke()));
+        }
+    }
+
+    private void band(Band band) {
+        String down = side(band.sections(), Section::left);
+        String up = side(band.sections().reversed(), Section::right);
+        path("M" + down + "L" + up + "Z", Style.filled(band.style().fill()));
+        if (band.style().stroke().opacity() > 0) {
+            path("M" + down + "M" + up, band.style().on(Ink.NONE));
+        }
+    }
+
+    /** These cubic curves are exactly {@link Band#ease}. */
+    private static String side(List<Section> sections, ToDoubleFunction<Section> edge) {
+        StringBuilder way = new StringBuilder(pair(
+                edge.applyAsDouble(sections.getFirst()), sections.getFirst().y()));
+        for (int i = 1; i < sections.size(); i++) {
+            Section from = sections.get(i - 1);
+            Section to = sections.get(i);
+            double third = (to.y() - from.y()) / 3;
+            way.append("C" + pair(edge.applyAsDouble(from), from.y() + third))
+                    .append(" " + pair(edge.applyAsDouble(to), to.y() - third))
+                    .append(" " + pair(edge.applyAsDouble(to), to.y()));
+        }
+        return way.toString();
+    }
+
+    private void path(String way, Style style) {
+        shape("path d=\"" + way + '"', style);
+    }
+
+    private void shape(String element, Style style) {
+        svg.append('<').append(element).append(" style=\"").append(ink("fill", style.fill()));
+        if (style.stroke().opacity() > 0) {
+            svg.append(ink("stroke", style.stroke()) + "stroke-width:" + number(style.width()));
+            svg.append(style.dash() > 0 ? ";stroke-dasharray:" + pair(style.dash(), style.gap()) : "");
+        }
+        svg.append("\"/>");
+    }
+
+    private static String ink(String part, Ink ink) {
+        if (ink.opacity() <= 0) {
+            return part + ":none;";
+        }
+        String opacity = ink.opacity() < 1 ? part + "-opacity:" + Math.round(100 * ink.opacity()) + "%;" : "";
+        return part + ':' + colour(ink.token()) + ';' + opacity;
+    }
+
+    private static String put(String name, double value) {
+        return " " + name + "=\"" + number(value) + '"';
+    }
+
+    private static String pair(double x, double y) {
+        return number(x) + ' ' + number(y);
+    }
+
+    /** Many sizes end in exactly .05. The small shift keeps the last digit of a sine from deciding how they are rounded. */
+    private static String number(double value) {
+        int tenths = (int) Math.floor(Math.abs(value) * 10 + 0.5001);
+        return (value < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
+    }
+}
