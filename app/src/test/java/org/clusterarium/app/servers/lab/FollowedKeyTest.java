@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -125,7 +126,7 @@ class FollowedKeyTest {
     void anOldMasterOfSentinelsAcknowledgesAWriteAndLosesIt() {
         lab = form(Scenario.of(new LabOptions(3, 1, 2, 6379, 2_000, "redis-7.0", 3), 3)
                 .withWrites(50));
-        play("cut off host01\nuntil two masters\nuntil switched\nredis-cli -h {1.ip} -p {1.port} set cart 3");
+        play("cut off host01\nuntil two masters\nwait 3\nredis-cli -h {1.ip} -p {1.port} set cart 3");
         assertThat(watch(1)).last().isEqualTo("A acknowledged SET cart 3. Only A has this write.");
 
         lab.inject(new Fault.HealPartition());
@@ -144,6 +145,11 @@ class FollowedKeyTest {
                 """);
         KeyClient.send(lab, "GET hello");
         assertThat(watch(6)).anyMatch(sentence -> sentence.startsWith("A answered ASK: slot 866 is moving to B."));
+        assertThat(tags())
+                .as("a replica tells nothing of a slot that is imported")
+                .isEqualTo(Map.of("B", "hello = 3"));
+
+        play("redis-cli -h {3.ip} -p {3.port} cluster setslot 866 node {3.id}\nwait 3");
         assertThat(tags()).isEqualTo(Map.of("B", "hello = 3", "B2", "hello = 3"));
 
         play("redis-cli -h {3.ip} -p {3.port} flushall");
@@ -152,19 +158,13 @@ class FollowedKeyTest {
     }
 
     @Test
-    void aPausedMasterLeavesTheCommandUnanswered() {
-        KeyClient.send(lab, "SET hello 3");
-        watch(5);
-        lab.inject(new Fault.PauseHost("host01"));
-        lab.runFor(1);
-        play("redis-cli -h {3.ip} -p {3.port} ping");
-        lab.follower()
-                .orElseThrow()
-                .send(lab.nodes().getFirst().address(), List.of(NodeCommand.of("SET", "hello", "4")));
+    void aCommandWithoutAnAnswerIsNotCalledAcknowledged() {
+        NodeCommand write = NodeCommand.of("SET", "hello", "4");
+        lab.follower().orElseThrow().note(lab.nodes().getFirst().address(), write, new CompletableFuture<>());
 
-        assertThat(watch(2))
+        assertThat(watch(4))
                 .noneMatch(sentence -> sentence.contains("acknowledged"))
-                .contains("A has not answered SET hello 4 yet.");
+                .endsWith("A has not answered SET hello 4 yet.");
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -28,8 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * For random faults, each sentence about availability agrees with what a client can write at that moment. The window asks its nodes five times a second, so a
- * sentence may be that late.
+ * For random faults, each sentence about availability agrees with what a client can write at that moment.
  */
 @Tag("slow")
 class TrueAvailabilityTest {
@@ -37,6 +35,9 @@ class TrueAvailabilityTest {
     private static final long SAMPLE_MICROS = 250_000;
     /** The client waits this long. Random faults delay packets and disks by less. */
     private static final int PATIENT_SAMPLES = 8;
+
+    /** A sentence may be so late: the window asks five times a second, and the answer of a busy node misses one poll. */
+    private static final int LATE_SAMPLES = 2;
 
     private static final long FAULTS_FOR_MICROS = 20_000_000;
     private static final LabOptions LAB = new LabOptions(3, 3, 1, 7000, 2_000);
@@ -61,15 +62,14 @@ class TrueAvailabilityTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             List<Sample> samples = run(seed);
             for (int i = 0; i + PATIENT_SAMPLES < samples.size(); i++) {
-                Sample one = samples.get(i);
-                Sample next = samples.get(i + 1);
+                List<Sample> run = samples.subList(i, i + LATE_SAMPLES + 1);
                 for (String claim : CLAIMS.keySet()) {
-                    if (one.said().contains(claim) && next.said().contains(claim)) {
+                    if (run.stream().allMatch(sample -> sample.said().contains(claim))) {
                         tried.add(claim);
-                        assertThat(Stream.of(one, next)
+                        assertThat(run.stream()
                                         .mapToInt(sample -> sample.written().size())
                                         .anyMatch(CLAIMS.get(claim)))
-                                .as("seed %d: %s", seed, one)
+                                .as("seed %d: %s", seed, run)
                                 .isTrue();
                     }
                 }

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.text.RecordCodec;
 
 /** Writes the source of a class that fills the tables of {@code web.jdk} with what reflection and resource bundles know here. */
 final class TableWriter {
@@ -100,7 +99,9 @@ final class TableWriter {
                             quoted(component.getName()),
                             literal(declared),
                             generic(component.getGenericType()),
-                            component.isAnnotationPresent(RecordCodec.Exact.class),
+                            Stream.of(component.getAnnotations())
+                                    .map(annotation -> literal(annotation.annotationType()))
+                                    .collect(Collectors.joining(", ", "java.util.List.of(", ")")),
                             type.getCanonicalName(),
                             component.getName()));
         }
