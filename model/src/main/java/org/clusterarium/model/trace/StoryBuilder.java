@@ -34,6 +34,7 @@ import org.clusterarium.model.trace.TraceEvent.VoteGranted;
 /** Turns events in order of time into a {@link FailoverStory}: remembers what was told, so that each thing is told once. */
 final class StoryBuilder {
     private static final int MILLI_MICROS = 1_000;
+    private static final long NEXT_POLL_MICROS = 3_000_000;
 
     private final Timeline timeline;
     private final long start;
@@ -278,8 +279,18 @@ final class StoryBuilder {
             add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
         } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
             add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
+        } else if (covered == 0 && event.coveredSlots() > 0 && lasts(event)) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
         }
         covered = event.coveredSlots();
+    }
+
+    /** At the end of each failover, one poll can find some masters back and others not yet. That is not worth a sentence. */
+    private boolean lasts(CoverageChanged change) {
+        return timeline.snapshots(change.timeMicros() + 1, change.timeMicros() + NEXT_POLL_MICROS).stream()
+                .findFirst()
+                .filter(next -> next.health().coveredSlots().size() == change.coveredSlots())
+                .isPresent();
     }
 
     private void tellElection(TraceEvent event) {

@@ -38,6 +38,8 @@ public enum StoryKind {
     SLOTS_LOST,
     /** As many slots answer as before the fault: {@code count}. */
     SLOTS_COVERED,
+    /** No slot answered. Now {@code count} do, which is fewer than before the fault. */
+    SLOTS_PARTLY_COVERED,
     /** The master {@code subject} refuses writes, because of {@code obstacle}. */
     REFUSES,
     /** A refusal has ended; {@code count} masters still refuse. {@code subject} accepts writes again; there is none if that master was lost or replaced. */

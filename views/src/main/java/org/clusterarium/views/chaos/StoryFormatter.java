@@ -267,7 +267,7 @@ public final class StoryFormatter {
                 messages.get(step.needed() == 0 ? key + ".seen" : key, actor, subjects, count, needed, epoch);
             case SLOTS_LOST ->
                 messages.get(step.count() == 0 ? key + ".all" : key, quantities.count(HashSlot.COUNT - step.count()));
-            case SLOTS_COVERED -> messages.get(key, count);
+            case SLOTS_COVERED, SLOTS_PARTLY_COVERED -> messages.get(key, count);
             case SYNCHRONISED_FULLY, SYNCHRONISED_PARTIALLY ->
                 messages.get(key, actor, subjects, quantities.millis(step.durationMicros()));
             case ALL_RETURNED -> messages.get(key, count);
@@ -292,7 +292,7 @@ public final class StoryFormatter {
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
             case REFUSES, SPLIT_BRAIN -> Mood.BAD;
-            case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED -> Mood.WORRYING;
+            case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED -> Mood.WORRYING;
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->
                 Mood.GOOD;
             case REPAIR,
