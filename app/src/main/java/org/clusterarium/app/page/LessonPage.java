@@ -25,8 +25,11 @@ import org.clusterarium.views.scene.Moment;
  * @param chinese has the same pages, questions and experiments; the same lesson if there is no translation
  */
 public record LessonPage(String name, Lesson english, Lesson chinese) {
-    private static final int PREVIEW_WRITES = 50;
+    /** Per second, for pictures and challenges: the browser simulates a challenge again for each check. */
+    private static final int FEW_WRITES = 100;
+
     private static final long PREVIEW_MICROS = 30_000_000;
+    private static final long PREVIEW_REST_MICROS = 1_500_000;
     private static final String PLACE = "<script type=\"application/json\" id=\"course\">";
 
     /** One of {@link LessonCatalog#IDS}. */
@@ -54,8 +57,9 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     /** @throws IllegalArgumentException if the lesson asks for a lab that is not possible */
     Scenario scenario() {
-        return Scenario.of(
-                LabOptions.of(english.lab()), Math.max(1, english.lab().seed()));
+        Scenario usual = Scenario.of(LabOptions.of(english.lab()), Math.max(1, english.lab().seed()));
+        boolean isChallenge = english.pages().stream().flatMap(page -> page.blocks().stream()).anyMatch(Lesson.Goal.class::isInstance);
+        return isChallenge ? usual.withWrites(FEW_WRITES) : usual;
     }
 
     /**
@@ -74,12 +78,14 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     /** Its lab right after the first experiment, as the gallery shows it. */
     Moment preview() {
-        VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, scenario().withWrites(PREVIEW_WRITES)));
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, scenario().withWrites(FEW_WRITES)));
         english.pages().stream()
                 .flatMap(page -> page.experiment().stream())
                 .filter(any -> runsInBrowser())
                 .findFirst()
                 .ifPresent(first -> VirtualExperiment.play(first, lab, PREVIEW_MICROS));
+        // until the ribbon of a promotion has arrived
+        lab.runFor(PREVIEW_REST_MICROS);
         return Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
     }
 

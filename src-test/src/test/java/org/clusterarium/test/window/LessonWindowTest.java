@@ -2,6 +2,9 @@ package org.clusterarium.test.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.ChoiceBox;
+import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.views.timeline.TimelineViewModel;
 import java.nio.file.Path;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -52,6 +55,46 @@ class LessonWindowTest {
     }
 
     @Test
+    void aChallengeIsSolvedWithTheButtonsOfThePicture() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            window.press("lesson.two-sentinel-masters");
+            window.awaitText("lesson", "Moves: 0 of 1");
+            window.click("lesson-check");
+            window.awaitText("lesson", "The challenge needs 1 move, and you made 0.");
+
+            window.click("picture-cut-host01");
+            window.awaitText("lesson", "Moves: 1 of 1");
+            window.click("lesson-check");
+
+            window.awaitText("lesson", "Solved.");
+            window.picture("challenge-solved");
+        }
+    }
+
+    @Test
+    void aClickOnTheClientWritesAKeyAndEachStepOfAFailoverIsExplained() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 1_000, 42));
+            window.awaitText("picture-line", "acknowledged");
+
+            window.click("picture-client");
+            window.awaitText("health-reason", "C acknowledged SET cart 3.");
+            window.awaitText("moment", "C and C2 have this write.");
+
+            ChoiceBox<?> speed = (ChoiceBox<?>) window.node("timeline-speed");
+            window.onFx(() -> speed.getSelectionModel().selectFirst());
+            window.click("picture-kill-host03");
+            window.awaitText("health-reason", "host03 killed.");
+            window.awaitText("moment", "The others do not know it yet.");
+            window.picture("explained-step");
+        }
+    }
+
+    @Test
     void commandsAreTypedIntoTheServersAndTheDiskOfOneHostFillsUp() {
         try (ConnectedWindow window = new ConnectedWindow(folder);
                 OwnLabs labs = new OwnLabs(window.window())) {
@@ -66,9 +109,9 @@ class LessonWindowTest {
             window.picture("lesson-servers");
             window.click("lesson-next");
             window.click("lesson-begin");
-            window.awaitText("health-state", "Healthy");
+            window.awaitText("moment", "All slots are served.");
             Await.until(
-                    "the experiment is over", 60, () -> !window.text("lesson").contains("The answer appears when"));
+                    "the experiment is over", 60, () -> !window.text("lesson").contains("Waiting "));
             window.picture("lesson-typed");
             window.press("present");
             window.picture("lesson-typed-presented");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lessons are taught at 1280 × 720 with Page Down alone. {@code -Dremote.lessons=a,b} names others. Every step leaves a picture. */
+/** Lessons are taught at 1280 × 720 with Page Down alone, pressed too often. {@code -Dremote.lessons=a,b} names some. Every step leaves a picture. */
 @Tag("nightly")
 class PresenterRemoteTest {
     @TempDir
@@ -32,7 +32,7 @@ class PresenterRemoteTest {
     private final List<String> cut = new ArrayList<>();
 
     static Stream<Arguments> lessons() {
-        return Stream.of(System.getProperty("remote.lessons", "split-brain,ask-the-sentinels")
+        return Stream.of(System.getProperty("remote.lessons", String.join(",", LessonCatalog.IDS))
                         .split(","))
                 .flatMap(id -> Stream.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)
                         .map(language -> Arguments.of(id, language)));
@@ -64,7 +64,7 @@ class PresenterRemoteTest {
                         .findFirst();
                 if (experiment.isPresent()) {
                     window.key(KeyCode.PAGE_DOWN);
-                    finish(window, experiment.get());
+                    finish(window, experiment.get(), page);
                     read(window, name + "b");
                 }
                 window.key(KeyCode.PAGE_DOWN);
@@ -76,16 +76,21 @@ class PresenterRemoteTest {
         assertThat(cut).isEmpty();
     }
 
-    private static void finish(ConnectedWindow window, Experiment experiment) {
+    private static void finish(ConnectedWindow window, Experiment experiment, int page) {
         window.onFx(() -> window.window().moment().play(8));
         Await.until(
                 "the experiment is over",
                 120,
                 () -> window.get(() -> {
                     ExperimentRun run = window.window().lesson().run(experiment).orElseThrow();
-                    return run.isDone();
+                    assertThat(window.window().lesson().page().get()).isEqualTo(page);
+                    if (!run.isDone()) {
+                        window.window().lesson().goOn();
+                    }
+                    return window.find("#lesson-skip").isEmpty() && run.isDone();
                 }));
         window.onFx(() -> window.window().moment().play(1));
+        window.onFx(() -> ((ScrollPane) window.find("#lesson .scroll-pane").getFirst()).setVvalue(0));
     }
 
     /** A remote has no wheel: its key must lead to the end of a long page. */
@@ -97,8 +102,8 @@ class PresenterRemoteTest {
             assertThat(window.text("lesson")).as("addresses in " + name).doesNotContain(".ip}");
             cut.addAll(window.get(() ->
                     CutTexts.in(window.find("#window").getFirst().getScene().getRoot())));
-            if (window.get(() ->
-                    isAtTheEnd((ScrollPane) window.find("#lesson .scroll-pane").getFirst()))) {
+            if (window.get(() -> !window.find("#lesson-begin").isEmpty()
+                    || isAtTheEnd((ScrollPane) window.find("#lesson .scroll-pane").getFirst()))) {
                 return;
             }
             window.key(KeyCode.PAGE_DOWN);

@@ -1,5 +1,8 @@
 package org.clusterarium.views.chaos;
 
+import javafx.beans.value.ObservableValue;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +20,8 @@ public final class MomentView extends Label {
     /** Granularity of the times that it tells. */
     private static final long TICK_MICROS = 100_000;
 
+    private static final long LEAD_MICROS = 12_000_000;
+
     private final MomentViewModel moment;
     private final UnaryOperator<MomentSentence> lesson;
     private final Narrator narrator;
@@ -24,6 +29,10 @@ public final class MomentView extends Label {
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
+    private Optional<StringProperty> lead = Optional.empty();
+    private boolean isNews;
+    private String latest = "";
+    private long latestMicros;
 
     /** @param lesson may shorten the sentence, or put the result of an experiment in its place */
     public MomentView(MomentViewModel moment, UnaryOperator<MomentSentence> lesson, Locale language) {
@@ -39,6 +48,13 @@ public final class MomentView extends Label {
         setMaxWidth(Double.MAX_VALUE);
     }
 
+    /** For a headline above it: gets the first part of a sentence that must be large, and is empty otherwise. This label then has the second part only. */
+    public ObservableValue<String> lead() {
+        StringProperty made = new SimpleStringProperty("");
+        lead = Optional.of(made);
+        return made;
+    }
+
     /** Called once per frame. */
     public void refresh() {
         long now = moment.timeMicros().get();
@@ -51,14 +67,28 @@ public final class MomentView extends Label {
             snapshot = moment.snapshot().get();
             writtenAt = now;
             explained = moment.explainedStep();
-            sentence = timeline.map(past -> narrator.say(past, now, explained)).orElse(MomentSentence.NONE);
+            Optional<MomentSentence> news = timeline.flatMap(past -> narrator.news(past, now, explained));
+            isNews = news.isPresent();
+            sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty()))).orElse(MomentSentence.NONE);
         }
         MomentSentence told = explained.isPresent() ? sentence : lesson.apply(sentence);
-        String whole = WrappedAddresses.unbroken(told.whole());
-        String text = fits(whole) ? whole : WrappedAddresses.unbroken(told.now());
+        boolean leads = leads(told, now);
+        lead.ifPresent(headline -> headline.set(leads ? told.now() : ""));
+        String whole = WrappedAddresses.unbroken(leads ? told.next() : told.whole());
+        String text = leads || fits(whole) ? whole : WrappedAddresses.unbroken(told.now());
         if (!text.equals(getText())) {
             setText(text);
         }
+    }
+
+    /** A step, news of the key and the result of a lesson stand in the headline for a while. Then the health of the deployment gets it back. */
+    private boolean leads(MomentSentence told, long nowMicros) {
+        if (!told.now().equals(latest)) {
+            latest = told.now();
+            latestMicros = nowMicros;
+        }
+        boolean isSpecial = isNews || !told.now().equals(sentence.now());
+        return lead.isPresent() && isSpecial && Math.abs(nowMicros - latestMicros) < LEAD_MICROS;
     }
 
     /** While a failover is under way, the sentence counts down. */

@@ -41,13 +41,17 @@ public final class Narrator {
 
     /** @param resting the step of {@link #explained} at which the moment rests */
     public MomentSentence say(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
+        return news(timeline, nowMicros, resting).orElseGet(() -> moments.write(timeline, nowMicros));
+    }
+
+    /** The same if it is about a step or the followed key; otherwise empty. */
+    Optional<MomentSentence> news(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
         return resting.flatMap(step -> explained(timeline, step.timeMicros()).stream()
                         .filter(line -> line.timeMicros() == step.timeMicros())
                         .skip(step.place())
                         .findFirst())
                 .map(line -> say(line.sentence()))
-                .or(() -> keys.write(timeline, nowMicros))
-                .orElseGet(() -> moments.write(timeline, nowMicros));
+                .or(() -> keys.write(timeline, nowMicros));
     }
 
     /** A sentence of a story, with its reason. */

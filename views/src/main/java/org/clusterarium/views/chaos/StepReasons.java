@@ -1,5 +1,10 @@
 package org.clusterarium.views.chaos;
 
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import java.util.function.LongFunction;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -11,13 +16,16 @@ import org.clusterarium.views.words.Messages;
 /** Gives the steps of one story their reasons, in their order. After each fault, it gives each reason once. */
 final class StepReasons {
     private final Messages texts;
-    private final boolean isCluster;
+    private final LongFunction<DeploymentSnapshot> snapshots;
     private final Set<String> given = new HashSet<>();
 
-    /** @param texts of the bundle {@code Chaos} */
-    StepReasons(Messages texts, boolean isCluster) {
+    /**
+     * @param texts of the bundle {@code Chaos}
+     * @param snapshots gives the snapshot of a moment
+     */
+    StepReasons(Messages texts, LongFunction<DeploymentSnapshot> snapshots) {
         this.texts = texts;
-        this.isCluster = isCluster;
+        this.snapshots = snapshots;
     }
 
     /** Empty if the step needs no reason. */
@@ -25,9 +33,17 @@ final class StepReasons {
         if (step.fault().isPresent()) {
             given.clear();
         }
-        String key = "why." + name(step);
-        String chosen = !isCluster && texts.has(key + ".sentinels") ? key + ".sentinels" : key;
+        ClusterTopology then = snapshots.apply(step.timeMicros()).topology();
+        String key = "why." + (isAboutReplica(step, then) ? "" : name(step));
+        String chosen = !then.has(Capability.BUS) && texts.has(key + ".sentinels") ? key + ".sentinels" : key;
         return texts.has(chosen) && (given.add(chosen) || step.kind() == StoryKind.VOTE) ? texts.get(chosen) : "";
+    }
+
+    /** That a replica has failed changes nothing for clients. */
+    private static boolean isAboutReplica(StoryStep step, ClusterTopology then) {
+        boolean isVerdict = step.kind() == StoryKind.PFAIL || step.kind() == StoryKind.FAIL_AGREED;
+        return isVerdict && step.subject().flatMap(then::node).filter(ClusterNode::isReplica).isPresent()
+                || step.news().filter(news -> news.event().equals("+sdown") && !news.type().equals("master")).isPresent();
     }
 
     private static String name(StoryStep step) {

@@ -1,5 +1,6 @@
 package org.clusterarium.views.chaos;
 
+import java.util.function.LongFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +62,7 @@ public final class StoryFormatter {
      * @param snapshot gives the nodes their names
      */
     public List<StorySentence> sentences(Optional<FailoverStory> story, DeploymentSnapshot snapshot) {
-        return sentences(story, NodeNames.of(snapshot));
+        return sentences(story, NodeNames.of(snapshot), micros -> snapshot);
     }
 
     /** The same with the names of nodes that were removed since. In a timeline from log files, only events name the Sentinels. */
@@ -74,7 +75,7 @@ public final class StoryFormatter {
             }
         }
         return sentences(
-                story, snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(past)));
+                story, snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(past)), past::snapshotAt);
     }
 
     private static Stream<NodeId> nodes(StoryStep step) {
@@ -83,7 +84,7 @@ public final class StoryFormatter {
         return Stream.of(step.subject(), step.actor(), hit).flatMap(Optional::stream);
     }
 
-    private List<StorySentence> sentences(Optional<FailoverStory> story, NodeNames names) {
+    private List<StorySentence> sentences(Optional<FailoverStory> story, NodeNames names, LongFunction<DeploymentSnapshot> snapshots) {
         List<StoryStep> steps = story.map(FailoverStory::steps).orElse(List.of()).stream()
                 // Sentinels publish some events for programs only
                 .filter(step -> step.news()
@@ -93,7 +94,7 @@ public final class StoryFormatter {
                         step.kind() != StoryKind.ACCEPTS || step.subject().isPresent())
                 .toList();
         List<StorySentence> sentences = new ArrayList<>();
-        StepReasons reasons = new StepReasons(messages, names.topology().has(Capability.BUS));
+        StepReasons reasons = new StepReasons(messages, snapshots);
         for (List<StoryStep> group : groups(withoutEarlierVotes(steps))) {
             StoryStep first = group.getFirst();
             String text =

@@ -68,7 +68,7 @@ public final class ExperimentWords {
 
     /** What a running experiment waits for. */
     public String waiting(ExperimentRun run) {
-        return run.waitsFor().map(this::waitsFor).orElse(texts.get("waits.command"));
+        return run.waitsFor().map(this::waitsFor).orElse(texts.get("waits.picture"));
     }
 
     /** Clock, seed and ports of a lab, which a teacher needs to repeat a run or to connect to it. */

@@ -170,7 +170,7 @@ public final class LessonView extends VBox {
             if (blocks.get(i) instanceof Lesson.Trial trial
                     && viewModel
                             .run(trial.experiment())
-                            .filter(ExperimentRun::isDone)
+                            .filter(viewModel::isOver)
                             .isEmpty()) {
                 return blocks.subList(0, i + 1);
             }
@@ -249,7 +249,7 @@ public final class LessonView extends VBox {
         // before the commands, so that it is in sight however many they are
         if (run.isEmpty()) {
             box.getChildren().add(start(experiment));
-        } else if (!run.get().isDone()) {
+        } else if (!viewModel.isOver(run.get())) {
             box.getChildren().add(waiting(experiment, run.get()));
         }
         List<ExperimentRun.Typed> typed = run.map(ExperimentRun::typed).orElse(List.of());
@@ -265,7 +265,7 @@ public final class LessonView extends VBox {
         run.map(begun -> new ExperimentWords(texts.locale()).faults(experiment, begun))
                 .filter(done -> !done.isEmpty())
                 .ifPresent(done -> box.getChildren().add(line(done)));
-        if (run.filter(ExperimentRun::isDone).isPresent() && experiment.disturbs()) {
+        if (run.filter(viewModel::isOver).isPresent() && experiment.disturbs()) {
             viewModel.result(experiment).ifPresent(result -> box.getChildren().add(new OutcomeView(result, texts)));
         }
         return box;

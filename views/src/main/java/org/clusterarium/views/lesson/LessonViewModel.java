@@ -60,6 +60,7 @@ public final class LessonViewModel {
     private Optional<Challenge.Judge> judge = Optional.empty();
     private Optional<ChallengeViewModel> attempt = Optional.empty();
     private boolean isStarting;
+    private boolean wasRunning;
     private long restMicros;
 
     /** @param labs where labs are started, empty while none can be */
@@ -185,7 +186,13 @@ public final class LessonViewModel {
 
     /** Whether an experiment is under way. Later ones build on it, so the page stays. */
     boolean isRunning() {
-        return runs.values().stream().anyMatch(driver -> !driver.run().isDone());
+        return runs.values().stream().anyMatch(driver -> !isOver(driver.run()));
+    }
+
+    /** Whether the class has seen its end. The picture of an election is some seconds behind the lab. */
+    boolean isOver(ExperimentRun run) {
+        return run.isDone()
+                && !(moment.live().get() && moment.waiting().get() && moment.timeMicros().get() < run.endMicros().orElse(0));
     }
 
     /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs */
@@ -263,7 +270,7 @@ public final class LessonViewModel {
     boolean isRevealed() {
         Optional<Experiment> experiment = current().experiment();
         return experiment.isPresent()
-                ? run(experiment.get()).filter(ExperimentRun::isDone).isPresent()
+                ? run(experiment.get()).filter(this::isOver).isPresent()
                 : choices().stream().anyMatch(choice -> votes(choice) > 0);
     }
 
@@ -430,15 +437,13 @@ public final class LessonViewModel {
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
     public void goOn() {
-        if (scroll.test(1) || isRunning() || isStarting) {
+        if (scroll.test(1) || isRunning()) {
             return;
         }
         Optional<Lesson> following = lesson.get()
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
-        unbegun()
-                .filter(any -> isReady())
-                .ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
+        unbegun().ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
     }
 
     private Optional<Experiment> unbegun() {
@@ -478,6 +483,10 @@ public final class LessonViewModel {
             if (driver.advance()) {
                 changed();
             }
+        }
+        if (wasRunning != isRunning()) {
+            wasRunning = !wasRunning;
+            changed();
         }
         attempt.ifPresent(ChallengeViewModel::look);
         long now = lab.get().nowMicros();

@@ -21,6 +21,7 @@ import org.clusterarium.views.theme.Token;
 final class KeyFigures {
     private static final double HEIGHT = 22;
     private static final double PADDING = 8;
+    private static final double MARK = 11;
     private static final int MAX_LETTERS = 10;
     /** The client stands above the left end of the picture. */
     private static final double CLIENT_X = 60;
@@ -55,12 +56,11 @@ final class KeyFigures {
 
     private void markSlot(SlotBar bar) {
         if (bar.shown().first() <= trail.slot() && trail.slot() <= bar.shown().last()) {
-            double height = bar.box().height() + 6;
             Style style = Style.line(Ink.of(Token.BACKGROUND), 1).on(Ink.of(Token.TEXT));
             sprites.add(new Sprite(
                     "slot",
-                    Box.around(start().x(), start().y(), 8, height + 2),
-                    List.of(new Rect(Box.around(0, 0, 5, height), 2, style))));
+                    Box.around(start().x(), bar.box().bottom(), MARK + 2, MARK + 2),
+                    List.of(new Rect(Box.around(0, 0, MARK, MARK), 2, style))));
         }
     }
 
@@ -101,15 +101,17 @@ final class KeyFigures {
         });
         long leavesMicros = arrivalMicros - KeyJourney.LEG_MICROS;
         if (!hasArrived && nowMicros >= leavesMicros) {
-            copy.source()
-                    .flatMap(this::tagOf)
-                    .ifPresent(from -> copy.value()
-                            .ifPresent(value -> add(
-                                    List.of("copy", node),
-                                    assignment(value),
-                                    from.towards(place.get(), leavesMicros, nowMicros),
-                                    solid())));
+            Optional<Curve> way = copy.source().flatMap(source -> arrow(source, node));
+            if (way.isPresent() && copy.value().isPresent()) {
+                double part = Band.ease((nowMicros - leavesMicros) / (double) KeyJourney.LEG_MICROS);
+                Point at = new Point(way.get().xAt(part), way.get().yAt(part));
+                add(List.of("copy", node), assignment(copy.value().get()), at, solid());
+            }
         }
+    }
+
+    private Optional<Curve> arrow(NodeId from, NodeId to) {
+        return scene.layout().spot(from).flatMap(start -> scene.layout().spot(to).map(end -> scene.routes().arrow(start, end)));
     }
 
     private void drawLoss(NodeId master, Point place) {

@@ -1,5 +1,6 @@
 package org.clusterarium.views.shell;
 
+import javafx.beans.value.ObservableValue;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,7 @@ final class AnswerView extends HBox {
     private final StackPane sign = new StackPane();
     private final Label answer = Parts.label("", "page-answer");
     private final MomentView next;
+    private final ObservableValue<String> lead;
     private final FleetViewModel fleet;
     private final Subscription updates;
     private final HBox line = Parts.row("answer-line", state, answer);
@@ -64,6 +66,8 @@ final class AnswerView extends HBox {
         moment = window.moment();
         fleet = window.fleet();
         this.next = next;
+        lead = next.lead();
+        lead.subscribe(() -> show(health.standing().get()));
         this.messages = messages;
         words = new HealthWords(messages.locale(), ZoneId.systemDefault());
         getStyleClass().add("answer");
@@ -95,8 +99,8 @@ final class AnswerView extends HBox {
     private void show(Optional<Standing> standing) {
         setVisible(standing.isPresent());
         // without any answer, the program cannot tell what happens now
-        next.setVisible(
-                !health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
+        next.setVisible(!lead.getValue().isEmpty()
+                || !health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
         standing.ifPresent(known -> {
             HealthState now = known.health().state();
             HealthMark mark = HealthMark.of(now);
@@ -114,7 +118,7 @@ final class AnswerView extends HBox {
                     known,
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
-            answer.setText(reason.isEmpty() ? words.meaning(now) : reason);
+            answer.setText(!lead.getValue().isEmpty() ? lead.getValue() : reason.isEmpty() ? words.meaning(now) : reason);
             Hint.explain(answer, answer.getText());
             fit();
             Hint.explain(state, messages.get("health.help"));

@@ -87,7 +87,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         keyField.setPromptText(messages.get("key.prompt"));
         keyField.setTooltip(new Tooltip(messages.get("key.tooltip")));
         Spoken.name(keyField, messages.get("key.tooltip"));
-        keyField.setPrefColumnCount(14);
+        keyField.setPrefColumnCount(7);
         legend = new OwnerLegend(viewModel, messages);
         heatBar = new HeatBar(viewModel.heat(), messages);
         heatWords = new HeatWords(messages);

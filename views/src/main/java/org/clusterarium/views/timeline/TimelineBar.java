@@ -1,5 +1,6 @@
 package org.clusterarium.views.timeline;
 
+import javafx.css.PseudoClass;
 import java.util.Locale;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ChangeListener;
@@ -23,6 +24,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The timeline as one bar: play, step and speed at the left, the phases of the latest incident, and at the right which moment is shown. */
 public final class TimelineBar extends HBox {
+    private static final PseudoClass EXPLAINS = PseudoClass.getPseudoClass("explains");
     private static final long MAX_SINCE_MICROS = 60_000_000;
 
     private final TimelineViewModel viewModel;
@@ -161,6 +163,7 @@ public final class TimelineBar extends HBox {
             play.setAccessibleText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
             play.getTooltip().setText(messages.get(playing ? "pause.tooltip" : "play.tooltip"));
         }
+        speed.pseudoClassStateChanged(EXPLAINS, moment.explains());
         Double now = viewModel.speed();
         if (!now.equals(speed.getValue()) && speed.getItems().contains(now) && !speed.isShowing()) {
             speed.setValue(now);

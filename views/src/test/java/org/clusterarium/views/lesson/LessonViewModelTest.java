@@ -2,6 +2,7 @@ package org.clusterarium.views.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -123,8 +124,35 @@ class LessonViewModelTest {
         assertThat(sample.injected()).hasSize(1);
 
         lesson.goOn();
+        lesson.goBack();
+        assertThat(lesson.page().get()).as("pressed too often").isEqualTo(1);
+        assertThat(lesson.run(lesson.current().experiment().orElseThrow()).orElseThrow().waitsFor()).contains(new Experiment.Until(Condition.PROMOTED));
+
+        sample.setNow(SampleDeployment.END);
+        lesson.pulse(1_000_000);
+        lesson.pulse(1_000_000);
+        lesson.goOn();
         assertThat(lesson.page().get()).isEqualTo(2);
         assertThat(lesson.isAsking()).isFalse();
+    }
+
+    @Test
+    void anExperimentIsNotSkippedWhileItsLabStarts() {
+        lesson.open(given());
+
+        IntStream.range(0, 5).forEach(press -> lesson.goOn());
+
+        assertThat(lesson.page().get()).isEqualTo(1);
+    }
+
+    @Test
+    void noExperimentOfTheCatalogWaitsForATime() {
+        assertThat(LessonCatalog.IDS.stream()
+                        .flatMap(id -> LessonCatalog.lesson(id, Locale.ENGLISH).pages().stream())
+                        .flatMap(page -> page.experiment().stream())
+                        .flatMap(experiment -> experiment.steps().stream()))
+                .isNotEmpty()
+                .noneMatch(Experiment.Wait.class::isInstance);
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class BrowserPage {
         PageLab lab = new PageLab(scenario);
         PagePlayer player = new PagePlayer(lab);
         OPEN.clear();
-        OPEN.add(new Open(lab, player, new PagePicture(lab, player), new PageLesson(lab), new HashMap<>()));
+        OPEN.add(new Open(lab, player, new PagePicture(lab, player), new PageLesson(lab, player), new HashMap<>()));
     }
 
     /** The present of the lab. */

@@ -25,12 +25,14 @@ import org.clusterarium.views.words.NodeNames;
 /** The experiments and challenges of a lesson, carried out and judged by the same code as in the window. Results are JSON. */
 final class PageLesson {
     private final PageLab lab;
+    private final PagePlayer player;
     private final List<Begun> begun = new ArrayList<>();
 
     private record Begun(boolean disturbs, VirtualExperiment experiment) {}
 
-    PageLesson(PageLab lab) {
+    PageLesson(PageLab lab, PagePlayer player) {
         this.lab = lab;
+        this.player = player;
     }
 
     /** Returns the number of the experiment. */
@@ -48,12 +50,14 @@ final class PageLesson {
         VirtualExperiment one = begun.get(number).experiment();
         boolean disturbs = begun.get(number).disturbs();
         ExperimentWords words = new ExperimentWords(language);
-        JsonText json = new JsonText().begin('{').put("done", one.result().isPresent());
+        // the picture of an election is some seconds behind the lab
+        boolean isBehind = player.isLive() && player.momentMicros() < Math.min(player.messageMicros(), one.run().endMicros().orElse(0));
+        Optional<ExperimentRun.Result> result = one.result().filter(any -> !isBehind);
+        JsonText json = new JsonText().begin('{').put("done", result.isPresent());
         json.put("problem", one.problem()).put("disturbs", disturbs);
-        json.put("waiting", one.isRunning() ? words.waiting(one.run()) : "");
+        json.put("waiting", one.isRunning() || isBehind ? words.waiting(one.run()) : "");
         json.name("outcome").begin('[');
-        one.result()
-                .filter(any -> disturbs)
+        result.filter(any -> disturbs)
                 .map(words::outcome)
                 .orElse(List.of())
                 .forEach(json::value);

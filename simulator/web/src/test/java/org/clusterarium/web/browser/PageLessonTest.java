@@ -23,7 +23,7 @@ class PageLessonTest {
     }
 
     private static String play(PageLab lab, String text, long frameMicros) {
-        PageLesson lesson = new PageLesson(lab);
+        PageLesson lesson = new PageLesson(lab, new PagePlayer(lab));
         int number = lesson.begin(text);
         long end = lab.nowMicros() + 60_000_000;
         while (!lesson.experiment(number, Locale.ENGLISH).contains("\"waiting\":\"\"")) {
