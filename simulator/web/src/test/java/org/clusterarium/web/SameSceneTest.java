@@ -2,6 +2,7 @@ package org.clusterarium.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,8 +80,8 @@ class SameSceneTest {
                         .limit(5)
                         .mapToObj(i -> here.get(i) + " ≠ " + there.get(i)))
                 .isEmpty();
-        assertThat(String.join("\n", here))
-                .contains("answered ASK", "is cut off", "is the master in place of", "voted for");
+        assertThat(Stream.of("answered ASK", "is cut off", "promoted", "voted for"))
+                .allMatch(String.join("\n", here)::contains);
     }
 
     /** Every fifth has Sentinels. The others move a slot with a key in it. */

@@ -156,6 +156,8 @@ public final class LessonView extends VBox {
             LessonCatalog.after(given.get()).ifPresent(following -> {
                 Button go = button("following", () -> viewModel.open(following));
                 go.setText(texts.get("following", following.title()));
+                go.setWrapText(true);
+                go.setMinWidth(0);
                 blocks.getChildren().add(go);
             });
         }

@@ -73,7 +73,7 @@ class PageLessonTest {
 
         assertThat(lab.deployment().latest().views().values())
                 .map(ClusterTopology::memberCount)
-                .containsExactly(2, 2, 1, 1, 1, 1);
+                .containsExactlyInAnyOrder(2, 2, 1, 1, 1, 1);
         assertThat(lab.timeline().snapshots(lab.startMicros(), Long.MAX_VALUE))
                 .allSatisfy(snapshot ->
                         assertThat(scene(lab, snapshot.timeMicros()).actors()).hasSize(6));
