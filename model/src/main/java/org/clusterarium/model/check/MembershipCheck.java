@@ -2,6 +2,7 @@ package org.clusterarium.model.check;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -271,9 +272,7 @@ public final class MembershipCheck {
     static List<Finding> silentMasters(ClusterObservation observation, ClusterTopology merged) {
         Set<NodeId> answering =
                 observation.views().stream().map(NodeView::observer).collect(Collectors.toSet());
-        List<Finding> findings = new ArrayList<>();
-        boolean canElect = Voters.of(merged, master -> answering.contains(master.id()) || master.isUsable())
-                .hasMajority();
+        Map<NodeId, List<NodeId>> silent = new LinkedHashMap<>();
         for (ClusterNode master : merged.masters()) {
             boolean isAgreed = master.has(NodeFlag.FAIL) || master.has(NodeFlag.NOADDR);
             if (answering.contains(master.id()) || master.slots().isEmpty() || isAgreed) {
@@ -288,13 +287,20 @@ public final class MembershipCheck {
                     : replicas.stream()
                             .noneMatch(replica -> observation.factsOf(replica).masterLinkUp());
             if (isLost || master.has(NodeFlag.PFAIL)) {
-                findings.add(new ServerFinding.MasterSilent(
-                        master.id(),
-                        canElect ? replicas : List.of(),
-                        silence(replicas, observation),
-                        canElect ? usualSeconds(replicas, observation) : 0));
+                silent.put(master.id(), replicas);
             }
         }
+        boolean canElect = Voters.of(
+                        merged,
+                        master -> answering.contains(master.id())
+                                || master.isUsable() && !silent.containsKey(master.id()))
+                .hasMajority();
+        List<Finding> findings = new ArrayList<>();
+        silent.forEach((master, replicas) -> findings.add(new ServerFinding.MasterSilent(
+                master,
+                canElect ? replicas : List.of(),
+                silence(replicas, observation),
+                canElect ? usualSeconds(replicas, observation) : 0)));
         return findings;
     }
 

@@ -1,9 +1,13 @@
 package org.clusterarium.model.check;
 
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -45,7 +49,29 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                 .sorted(Comparator.comparingLong(node -> ownEpoch(snapshot, node)))
                 .forEach(node -> rivals.put(
                         node, claims.getOrDefault(node, SlotSet.EMPTY).and(all)));
-        return new RivalOwners(rivals);
+        return new RivalOwners(isHandover(snapshot, rivals.keySet(), all) ? Map.of() : rivals);
+    }
+
+    /**
+     * Whether masters only seem to share slots that move between them: the slots are marked, or the masters were asked at different times. Masters that reach
+     * each other settle a claim with their next message. A replica that has taken over is no master in the view of its old one.
+     */
+    static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants, SlotSet slots) {
+        SlotSet unmarked = slots;
+        Set<Long> asked = new HashSet<>();
+        for (NodeId claimant : claimants) {
+            ClusterTopology view = snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY);
+            boolean reachesAll = claimants.stream()
+                    .allMatch(other -> view.node(other)
+                            .filter(node -> node.isMaster() && node.isUsable())
+                            .isPresent());
+            if (!reachesAll) {
+                return false;
+            }
+            unmarked = unmarked.minus(view.node(claimant).orElseThrow().markedSlots());
+            Optional.ofNullable(snapshot.nodes().get(claimant)).ifPresent(status -> asked.add(status.asOfMicros()));
+        }
+        return unmarked.isEmpty() || asked.size() > 1;
     }
 
     private static long ownEpoch(DeploymentSnapshot snapshot, NodeId master) {

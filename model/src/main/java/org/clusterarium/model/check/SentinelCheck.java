@@ -110,7 +110,7 @@ public final class SentinelCheck {
                     .add(one.sentinel().key());
             reported.put(address, one.master());
         }
-        if (byServer.size() > 1) {
+        if (byServer.size() > 1 && !reports.isSwitching(name)) {
             boolean isApart = reported.values().stream()
                     .anyMatch(one -> reported.values().stream()
                             .noneMatch(other ->
@@ -246,9 +246,22 @@ public final class SentinelCheck {
         } else if (isTooHigh || master.settings().quorum() == master.voters()) {
             findings.add(
                     new SentinelFinding.QuorumTooHigh(name, master.settings().quorum(), master.voters()));
+        } else if (hosts.size() > 1 && hosts.stream().anyMatch(host -> isNeeded(host, name))) {
+            findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
         } else if (master.voters() % 2 == 0) {
             findings.add(new SentinelFinding.Even(name, master.voters()));
         }
+    }
+
+    /** Whether several Sentinels share the host, and the others would be too few for a failover. */
+    private boolean isNeeded(String host, String name) {
+        List<Opinion> there = reports.opinions(name).stream()
+                .filter(one -> one.sentinel().address().host().equals(host))
+                .toList();
+        return there.size() > 1
+                && there.stream()
+                        .allMatch(one -> one.master().voters() - there.size()
+                                < one.master().neededSentinels());
     }
 
     /**
@@ -338,7 +351,7 @@ public final class SentinelCheck {
             one.masters().stream()
                     .flatMap(master -> master.sentinels().stream())
                     .filter(InstanceReport::isRefusing)
-                    .map(SentinelCheck::sentinelId)
+                    .map(this::sentinelId)
                     .distinct()
                     .forEach(other -> refused.computeIfAbsent(other, first -> new ArrayList<>())
                             .add(one.key()));
@@ -359,7 +372,7 @@ public final class SentinelCheck {
             List<NodeId> unreached = one.masters().stream()
                     .flatMap(master -> master.sentinels().stream())
                     .filter(other -> other.isLost() && !other.isRefusing())
-                    .map(SentinelCheck::sentinelId)
+                    .map(this::sentinelId)
                     .filter(answering::containsKey)
                     .distinct()
                     .toList();
@@ -387,7 +400,7 @@ public final class SentinelCheck {
     }
 
     /** Whether the other watches the same server under the same name, and does not know of this one. */
-    private static boolean isStrange(SentinelReport one, SentinelReport other) {
+    private boolean isStrange(SentinelReport one, SentinelReport other) {
         return one.masters().stream()
                 .anyMatch(mine -> other.master(mine.name())
                         .filter(theirs -> theirs.instance()
@@ -403,8 +416,11 @@ public final class SentinelCheck {
         return AddressId.of(server.address());
     }
 
-    /** As {@link SentinelReport#key}. */
-    private static NodeId sentinelId(InstanceReport sentinel) {
-        return NodeId.isValid(sentinel.id()) ? new NodeId(sentinel.id()) : AddressId.of(sentinel.address());
+    /** As {@link SentinelReport#key}. Before Redis 6.2, a Sentinel does not tell its own id, though the others list it. */
+    private NodeId sentinelId(InstanceReport sentinel) {
+        boolean isNameless = answering.containsKey(AddressId.of(sentinel.address()));
+        return !isNameless && NodeId.isValid(sentinel.id())
+                ? new NodeId(sentinel.id())
+                : AddressId.of(sentinel.address());
     }
 }

@@ -234,7 +234,7 @@ public sealed interface SentinelFinding extends Finding.OfSentinels {
         }
     }
 
-    /** With fewer than three Sentinels on three hosts the loss of one ends all failovers. */
+    /** The loss of one host ends all failovers: there are fewer than three Sentinels on three hosts, or too many share one. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("FewSentinels")
     record Few(String master, int sentinels, int hosts) implements SentinelFinding {}

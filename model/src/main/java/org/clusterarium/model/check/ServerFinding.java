@@ -175,6 +175,11 @@ public sealed interface ServerFinding extends Finding.OfServers {
     @WireName("BusPortClosed")
     record BusPortClosed(NodeId node, int busPort) implements ServerFinding {}
 
+    /** A fault of a lab has cut hosts off from the others. The nodes notice that only after their timeout. The hosts are listed as text. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
+    @WireName("NetworkCut")
+    record NetworkCut(String hosts) implements ServerFinding {}
+
     /** The last rewrite of the append-only file failed. If it was the first one, the server has no such file and would start empty. */
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Finding.Remedy.REPAIR)
     @WireName("AofRewriteFailed")

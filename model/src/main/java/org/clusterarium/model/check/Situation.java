@@ -39,6 +39,9 @@ public sealed interface Situation {
      */
     record Agreed(List<NodeId> masters, int agreed, Voters voters) implements Situation {}
 
+    /** The others agreed a while ago that they have failed, and no replica was seen to act. */
+    record Overdue(List<NodeId> masters) implements Situation {}
+
     /** A replica has set the time at which it will request votes. */
     record Scheduled(List<NodeId> masters, int agreed, Voters voters, NodeId candidate, long inMicros)
             implements Situation {}

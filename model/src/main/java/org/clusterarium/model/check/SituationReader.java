@@ -25,6 +25,9 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Finds the {@link Situation} of one moment. */
 final class SituationReader {
+    /** A replica asks for votes within a second after the verdict, and a second later for each better replica. */
+    private static final long MAX_TAKEOVER_MICROS = 5_000_000;
+
     private static final Set<StoryKind> OF_ELECTION =
             Set.of(StoryKind.ELECTION_SCHEDULED, StoryKind.ELECTION_STARTED, StoryKind.VOTE);
 
@@ -105,7 +108,12 @@ final class SituationReader {
                 .filter(master -> agreement(master).isPresent() || has(master, NodeFlag.FAIL))
                 .toList();
         if (!failed.isEmpty()) {
-            return new Situation.Agreed(failed, agreed(failed.getFirst()), voters);
+            boolean isOverdue = agreement(failed.getFirst())
+                    .filter(step -> now - step.timeMicros() > MAX_TAKEOVER_MICROS)
+                    .isPresent();
+            return isOverdue
+                    ? new Situation.Overdue(failed)
+                    : new Situation.Agreed(failed, agreed(failed.getFirst()), voters);
         }
         List<NodeId> suspected = masters(waiting).stream()
                 .filter(master -> suspicion(master).isPresent() || has(master, NodeFlag.PFAIL))

@@ -10,11 +10,13 @@ import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -38,8 +40,11 @@ public final class SnapshotCheck {
         check.checkSilent();
         if (check.topology.has(Capability.SLOTS)) {
             check.checkRefused();
+            check.findings.removeIf(finding -> finding instanceof Finding.SlotsClaimedTwice twice
+                    && RivalOwners.isHandover(now, twice.owners(), twice.slots()));
         } else {
             check.checkMasters();
+            check.checkWatched();
         }
         return List.copyOf(check.findings);
     }
@@ -120,6 +125,22 @@ public final class SnapshotCheck {
                 .toList();
         if (!refusing.isEmpty() && findings.stream().noneMatch(Finding.ClusterDown.class::isInstance)) {
             findings.add(new Finding.ClusterDown(refusing));
+        }
+    }
+
+    /** Sentinels need some seconds to miss a master. Nobody should promote a replica by hand meanwhile. */
+    private void checkWatched() {
+        SentinelReports reports = now.sentinels();
+        for (String name : reports.masterNames()) {
+            reports.leading(name).ifPresent(leading -> {
+                NodeId server = AddressId.of(leading.master().instance().address());
+                boolean isMissed = now.nodes().containsKey(server)
+                        && !now.answers(server)
+                        && findings.removeIf(Finding.NoMaster.class::isInstance);
+                if (isMissed && !findings.contains(new Finding.NotAsked(server))) {
+                    findings.add(WatchedServerCheck.down(reports, name, leading.master()));
+                }
+            });
         }
     }
 

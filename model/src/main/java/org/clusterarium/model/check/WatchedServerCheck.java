@@ -49,17 +49,22 @@ final class WatchedServerCheck {
         return check.findings;
     }
 
+    /** The finding about a master that does not answer, with what the Sentinels will do about it. */
+    static Finding down(SentinelReports reports, String name, MasterReport master) {
+        FailoverOutlook outlook = FailoverOutlook.of(reports, name);
+        return new SentinelFinding.MasterDown(
+                name,
+                idOf(master.instance()),
+                outlook.hindrance(),
+                outlook.heirs().stream().map(AddressId::of).toList(),
+                master.settings().downAfterMillis());
+    }
+
     private void checkMaster() {
         NodeId server = idOf(master.instance());
         if (isSilent(master.instance(), MasterReport::instance)) {
-            FailoverOutlook outlook = FailoverOutlook.of(reports, name);
-            findings.add(new SentinelFinding.MasterDown(
-                    name,
-                    server,
-                    outlook.hindrance(),
-                    outlook.heirs().stream().map(AddressId::of).toList(),
-                    master.settings().downAfterMillis()));
-        } else if (isReplica(server)) {
+            findings.add(down(reports, name, master));
+        } else if (isReplica(server) && !reports.isSwitching(name)) {
             NodeId actual = topology.node(server)
                     .flatMap(ClusterNode::masterId)
                     .flatMap(topology::node)

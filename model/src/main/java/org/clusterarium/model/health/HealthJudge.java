@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.check.WriteCheck;
@@ -28,6 +30,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.watch.Deployment;
 
@@ -146,6 +149,11 @@ public final class HealthJudge {
                 ? new Finding.SplitMasters(
                         several.masters().stream().filter(now::answers).toList())
                 : finding);
+        // the last close look is seconds old, and the picture counts the silence itself
+        findings.replaceAll(finding -> finding instanceof ServerFinding.MasterSilent silent
+                ? new ServerFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds())
+                : finding);
+        addCut(findings, now, deployment);
         last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
         if (deployment.present().remote().isPresent()) {
             observation.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
@@ -165,6 +173,17 @@ public final class HealthJudge {
                     Set.of(),
                     !isOnePicture);
         };
+    }
+
+    /** A lab knows of its cut before its nodes do. They then call nodes down that are only on the other side. */
+    private static void addCut(List<Finding> findings, DeploymentSnapshot now, Deployment deployment) {
+        Set<String> hosts =
+                LastingFaults.at(deployment.timeline(), now.timeMicros()).cutOff();
+        if (!hosts.isEmpty()) {
+            findings.removeIf(finding -> finding instanceof Finding.NodeFailed down && now.answers(down.node())
+                    || finding instanceof Finding.NodeSuspected suspected && now.answers(suspected.node()));
+            findings.addFirst(new ServerFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
+        }
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */

@@ -116,6 +116,12 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                                 - opinion.master().neededSentinels()));
     }
 
+    /** Whether a leader has promoted a replica. It then sends clients there, but lists the old master until all replicas follow. */
+    public boolean isSwitching(String master) {
+        return opinions(master).stream()
+                .anyMatch(one -> one.master().failoverState().equals("reconf_slaves"));
+    }
+
     /** The name of the master that a server is, or belongs to; empty if no Sentinel watches it. */
     public Optional<String> nameOf(NodeAddress server) {
         return masterNames().stream()

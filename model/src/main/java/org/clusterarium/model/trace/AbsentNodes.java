@@ -44,6 +44,11 @@ final class AbsentNodes {
         return states.get(node) == State.AWAY;
     }
 
+    /** Whether it is away, or runs and has still to take its place as a replica. */
+    boolean isAwaited(NodeId node) {
+        return isAway(node) || states.get(node) == State.RUNNING && mustSynchronise.contains(node);
+    }
+
     boolean knows(NodeId node) {
         return states.containsKey(node);
     }

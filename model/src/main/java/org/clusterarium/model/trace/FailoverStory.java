@@ -6,6 +6,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.HashSlot;
 
 /**
  * What happened since a fault, each thing told once: a pure function of a timeline and a moment.
@@ -19,6 +21,9 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static final long FIRST_LOOK_BACK_MICROS = 60_000_000;
     private static final long ONE_TROUBLE_MICROS = 60_000_000;
+    /** Signs that are further apart are two troubles, if all was well between them. */
+    private static final long ONE_STEP_MICROS = 10_000_000;
+
     private static final Set<String> SENTINEL_SIGNS =
             Set.of("+sdown", "+odown", "+try-failover", "+switch-master", "+tilt", "+reboot");
 
@@ -51,20 +56,25 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** As {@link #latest}, from the first of several faults that came while a lab was still broken. */
     public static Optional<FailoverStory> whole(Timeline timeline, long nowMicros) {
-        Optional<FailoverStory> last = latest(timeline, nowMicros);
-        return last.map(story -> {
-            long start = story.startMicros();
-            while (isBroken(timeline, start - 1)) {
-                OptionalLong earlier = lastFault(timeline.events(Long.MIN_VALUE, start));
-                // the timeline may have forgotten how the lab was before
-                if (earlier.isEmpty()
-                        || timeline.snapshotAt(earlier.getAsLong() - 1).nodes().isEmpty()) {
-                    break;
-                }
-                start = earlier.getAsLong();
-            }
+        return latest(timeline, nowMicros).map(story -> {
+            long start = wholeStartMicros(timeline, story.startMicros());
             return start == story.startMicros() ? story : since(timeline, start, nowMicros);
         });
+    }
+
+    /** When the {@linkplain #whole whole story} began to which a fault at this moment belongs. */
+    public static long wholeStartMicros(Timeline timeline, long faultMicros) {
+        long start = faultMicros;
+        while (isBroken(timeline, start - 1)) {
+            OptionalLong earlier = lastFault(timeline.events(Long.MIN_VALUE, start));
+            // the timeline may have forgotten how the lab was before
+            if (earlier.isEmpty()
+                    || timeline.snapshotAt(earlier.getAsLong() - 1).nodes().isEmpty()) {
+                break;
+            }
+            start = earlier.getAsLong();
+        }
+        return start;
     }
 
     private static boolean isBroken(Timeline timeline, long micros) {
@@ -104,9 +114,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled
                     || event instanceof TraceEvent.ElectionStarted;
-            if (isSure
-                    && event.timeMicros() < first.orElseThrow() - ONE_TROUBLE_MICROS
-                    && !hasSilentOwner(timeline.snapshotAt(first.orElseThrow() - 1))) {
+            if (isSure && isOfEarlierTrouble(timeline, event, first.orElseThrow())) {
                 return first;
             }
             if (isSign || isSure && isHint) {
@@ -117,6 +125,23 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return first;
     }
 
+    private static boolean isOfEarlierTrouble(Timeline timeline, TraceEvent event, long signMicros) {
+        long gap = signMicros - event.timeMicros();
+        if (gap <= ONE_STEP_MICROS) {
+            return false;
+        }
+        DeploymentSnapshot before = timeline.snapshotAt(signMicros - 1);
+        return gap > ONE_TROUBLE_MICROS ? !hasSilentOwner(before) : isWell(before);
+    }
+
+    private static boolean isWell(DeploymentSnapshot snapshot) {
+        return !snapshot.nodes().isEmpty()
+                && snapshot.refusals().isEmpty()
+                && snapshot.topology().nodes().stream().allMatch(node -> node.isUsable() && snapshot.answers(node.id()))
+                && (!snapshot.topology().has(Capability.SLOTS)
+                        || snapshot.health().coveredSlots().size() == HashSlot.COUNT);
+    }
+
     private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {
         DeploymentSnapshot before = timeline.snapshotAt(change.timeMicros() - 1);
         return before.timeMicros() < change.timeMicros()
@@ -125,7 +150,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static boolean hasSilentOwner(DeploymentSnapshot snapshot) {
         return snapshot.topology().masters().stream()
-                .filter(master -> !master.slots().isEmpty())
+                .filter(snapshot.topology()::isServing)
                 .map(master -> snapshot.nodes().get(master.id()))
                 .anyMatch(status -> status != null && !status.reachable());
     }

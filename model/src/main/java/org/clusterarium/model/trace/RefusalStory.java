@@ -35,6 +35,9 @@ final class RefusalStory {
         return then.topology()
                 .node(event.master())
                 .filter(master -> then.answers(master.id()) && then.topology().isServing(master))
+                // the whole cluster may be down by now
+                .filter(master ->
+                        master.slots().minus(then.health().coveredSlots()).isEmpty())
                 .map(master -> step.subject(master.id()))
                 .orElse(step);
     }

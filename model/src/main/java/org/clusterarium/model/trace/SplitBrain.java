@@ -5,16 +5,18 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
-/** A master beside its former replica, where no cluster and no Sentinel will make one follow the other. */
+/** A master beside its former replica, which is a master too. */
 public final class SplitBrain {
     /** An event can be earlier than the poll that shows it. */
     private static final long POLL_MICROS = 3_000_000;
 
     private SplitBrain() {}
 
-    /** Whether one of these masters was seen to take the place of another of them, and both answer in the snapshot. */
+    /** Whether one of these masters was seen to take the place of another of them, both answer in the snapshot, and no Sentinel watches them. */
     public static boolean isAmong(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
         return timeline.events(Long.MIN_VALUE, shown.timeMicros() + 1).stream()
                 .anyMatch(event -> event instanceof TraceEvent.Promoted promoted
@@ -22,23 +24,49 @@ public final class SplitBrain {
                         && bothWrite(promoted.formerMaster(), promoted.node(), shown));
     }
 
-    /** The step of a story, if both accept writes after the event. */
+    /** The step of a story, if both are masters after the event. */
     static Optional<StoryStepBuilder> between(NodeId former, NodeId successor, TraceEvent event, Timeline timeline) {
-        return timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
-                .findFirst()
-                .filter(then -> bothWrite(former, successor, then))
-                .map(then -> new StoryStepBuilder(StoryKind.SPLIT_BRAIN, event)
+        List<DeploymentSnapshot> polls =
+                timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
+                        .filter(then -> event instanceof TraceEvent.Promoted || then.answers(former))
+                        .limit(2)
+                        .toList();
+        // in each planned failover, one poll can find the new master before the old one has stepped down
+        boolean isSplit = !polls.isEmpty()
+                && (bothWrite(former, successor, polls.getFirst())
+                        || polls.size() > 1 && polls.stream().allMatch(then -> areRivals(former, successor, then)));
+        return isSplit
+                ? Optional.of(new StoryStepBuilder(StoryKind.SPLIT_BRAIN, event)
                         .subject(former)
-                        .actor(successor));
+                        .actor(successor))
+                : Optional.empty();
+    }
+
+    /** Whether nothing but a person can end a split brain here. */
+    static boolean isUnwatched(DeploymentSnapshot snapshot) {
+        return !snapshot.topology().has(Capability.SHARDS)
+                && snapshot.sentinels().isEmpty();
+    }
+
+    private static boolean areRivals(NodeId former, NodeId successor, DeploymentSnapshot snapshot) {
+        if (!snapshot.topology().has(Capability.SLOTS)) {
+            return areMasters(former, successor, snapshot);
+        }
+        ClusterTopology old = snapshot.views().getOrDefault(former, ClusterTopology.EMPTY);
+        SlotSet taken =
+                snapshot.views().getOrDefault(successor, ClusterTopology.EMPTY).slotsOf(successor);
+        return snapshot.answers(former) && !old.slotsOf(former).and(taken).isEmpty();
     }
 
     private static boolean bothWrite(NodeId one, NodeId other, DeploymentSnapshot snapshot) {
-        return !snapshot.topology().has(Capability.SHARDS)
-                && snapshot.sentinels().isEmpty()
-                && snapshot.topology().masters().stream()
-                        .map(ClusterNode::id)
-                        .filter(snapshot::answers)
-                        .toList()
-                        .containsAll(List.of(one, other));
+        return isUnwatched(snapshot) && areMasters(one, other, snapshot);
+    }
+
+    private static boolean areMasters(NodeId one, NodeId other, DeploymentSnapshot snapshot) {
+        return snapshot.topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(snapshot::answers)
+                .toList()
+                .containsAll(List.of(one, other));
     }
 }

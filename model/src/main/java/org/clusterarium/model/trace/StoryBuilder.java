@@ -12,6 +12,7 @@ import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeId;
@@ -57,6 +58,8 @@ final class StoryBuilder {
     private long lastFaultMicros;
     private int covered;
     private boolean hasReturned;
+    private boolean hasLostKeys;
+    private List<NodeId> rivals = List.of();
 
     StoryBuilder(Timeline timeline, long start) {
         this.timeline = timeline;
@@ -138,24 +141,47 @@ final class StoryBuilder {
 
     private void tellProcess(ProcessChanged change) {
         switch (change.state()) {
-            case KILLED -> hit(change.node(), true);
+            case KILLED -> {
+                hit(change.node(), true);
+                ProcessStory.stopped(change, timeline).ifPresent(this::add);
+            }
             case PAUSED -> hit(change.node(), false);
-            case RUNNING -> absent.running(change.node());
+            case RUNNING -> tellBack(change.node(), change);
             case UNKNOWN -> {}
         }
     }
 
     private void tellAnswering(Answering event) {
+        add(new StoryStepBuilder(event.answers() ? StoryKind.ANSWERS : StoryKind.SILENT, event).subject(event.node()));
         if (event.answers()) {
-            absent.running(event.node());
+            tellBack(event.node(), event);
         } else {
             hit(event.node(), false);
         }
-        add(new StoryStepBuilder(event.answers() ? StoryKind.ANSWERS : StoryKind.SILENT, event).subject(event.node()));
-        shards.getOrDefault(event.node(), Optional.empty())
-                .filter(successor -> event.answers() && !successor.equals(event.node()))
-                .flatMap(successor -> SplitBrain.between(event.node(), successor, event, timeline))
-                .ifPresent(this::add);
+    }
+
+    /** A member of a cluster learns of its successor before it accepts writes. */
+    private void tellBack(NodeId node, TraceEvent event) {
+        absent.running(node);
+        if (!absent.isAwaited(node)) {
+            ProcessStory.emptied(node, event, timeline).ifPresent(line -> {
+                add(line);
+                hasLostKeys = true;
+            });
+        }
+        shards.getOrDefault(node, Optional.empty())
+                .filter(successor ->
+                        !successor.equals(node) && !before.topology().has(Capability.BUS))
+                .ifPresent(successor -> tellSplit(node, successor, event));
+    }
+
+    private boolean tellSplit(NodeId former, NodeId successor, TraceEvent event) {
+        Optional<StoryStepBuilder> line = SplitBrain.between(former, successor, event, timeline);
+        if (line.isPresent()) {
+            add(line.get());
+            rivals = List.of(former, successor);
+        }
+        return line.isPresent();
     }
 
     /** Why nothing will happen, if it is so. Hosts that are cut off may be the majority themselves: of them nothing is said. */
@@ -312,8 +338,13 @@ final class StoryBuilder {
             int count = voters.merge(vote.candidate(), 1, Integer::sum);
             tellVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
         } else if (event instanceof Promoted promoted) {
-            SplitBrain.between(promoted.formerMaster(), promoted.node(), event, timeline)
-                    .ifPresentOrElse(this::add, () -> tellPromotion(promoted));
+            // without Sentinels or a cluster, a second master has replaced nobody
+            if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
+                tellPromotion(promoted);
+                tellSplit(promoted.formerMaster(), promoted.node(), event);
+            } else if (!tellSplit(promoted.formerMaster(), promoted.node(), event)) {
+                tellPromotion(promoted);
+            }
         }
     }
 
@@ -347,14 +378,16 @@ final class StoryBuilder {
         boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
                 .flatMap(ClusterNode::masterId)
                 .equals(Optional.of(event.master()));
-        if (isKnown && absent.knows(event.node())) {
+        boolean endsSplit = rivals.contains(event.node());
+        if (isKnown && absent.knows(event.node()) && !endsSplit) {
             return;
         }
-        StoryKind kind = absent.knows(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
+        StoryKind kind = absent.isAwaited(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
         shardOf.put(event.node(), shardOf.getOrDefault(event.master(), event.master()));
-        addOnce(
-                List.of(kind, event.node(), event.master()),
-                new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
+        if (told.add(List.of(event.node(), event.master())) || endsSplit) {
+            add(new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
+        }
+        rivals = endsSplit ? List.of() : rivals;
     }
 
     private void tellSynchronised(Synchronised event) {
@@ -366,11 +399,12 @@ final class StoryBuilder {
     }
 
     private void tellReturn(long now) {
-        boolean isServed = covered >= coveredBefore && !refusals.lasts();
-        if (absent.allReturned() && isServed && !hasReturned) {
+        boolean isServed = covered >= coveredBefore && !refusals.lasts() && rivals.isEmpty() && !hasLostKeys;
+        boolean isNews = absent.allReturned() && isServed && !hasReturned && !ProcessStory.lacksMaster(now, timeline);
+        if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
         }
-        hasReturned = absent.allReturned() && (isServed || hasReturned);
+        hasReturned = absent.allReturned() && (isNews || hasReturned);
     }
 
     private void addOnce(Object key, StoryStepBuilder line) {

@@ -10,6 +10,10 @@ public enum StoryKind {
     SILENT,
     /** {@code subject} answers us again. */
     ANSWERS,
+    /** The process of {@code subject} ended by itself while its disk was full. */
+    STOPPED,
+    /** The master {@code subject} is back with {@code count} keys. It had {@code needed}. */
+    RETURNED_EMPTY,
     /** No replica of {@code subject} is alive, so that none can take over. */
     NO_REPLICA,
     /** Only {@code count} masters are alive, but {@code needed} must agree: no node is declared failed or promoted. */
@@ -44,7 +48,7 @@ public enum StoryKind {
     REFUSES,
     /** A refusal has ended; {@code count} masters still refuse. {@code subject} accepts writes again; there is none if that master was lost or replaced. */
     ACCEPTS,
-    /** {@code actor} became a master, though its master {@code subject} still is one. No Sentinel or cluster will end that. */
+    /** {@code actor} became a master in the place of {@code subject}, which still is one. In a cluster, both claim the same slots. */
     SPLIT_BRAIN,
     /** {@code actor}, which was never away, now replicates {@code subject}. */
     REPLICA_FOLLOWS,

@@ -43,6 +43,37 @@ class SentinelCheckTest {
         assertThat(SentinelCheck.check(SentinelReports.EMPTY, Optional.empty())).isEmpty();
     }
 
+    /** Redis 6.0 has no SENTINEL MYID. */
+    @Test
+    void sentinelsThatDoNotTellTheirIdsAreKnownByTheirAddresses() {
+        List<SentinelReport> nameless = new Sentinels(3)
+                .reports().all().stream()
+                        .map(one -> new SentinelReport(
+                                one.address(), Optional.empty(), one.runId(), true, 1, false, "", one.masters()))
+                        .toList();
+
+        assertThat(SentinelCheck.check(new SentinelReports(nameless), Optional.empty()))
+                .isEmpty();
+    }
+
+    @Test
+    void aHostWithTwoOfFourSentinelsIsARisk() {
+        List<SentinelReport> all = new ArrayList<>(new Sentinels(4).reports().all());
+        SentinelReport last = all.getLast();
+        NodeAddress beside = new NodeAddress(Sentinels.sentinel(1).host(), 26380, 0);
+        all.set(3, new SentinelReport(beside, last.id(), last.runId(), true, 1, false, "", last.masters()));
+
+        assertThat(check(new Sentinels(4))).containsExactly(new SentinelFinding.Even(NAME, 4));
+        assertThat(SentinelCheck.check(new SentinelReports(all), Optional.empty()))
+                .hasAtLeastOneElementOfType(SentinelFinding.Few.class);
+    }
+
+    @Test
+    void whileReplicasAreToldOfTheNewMasterTheLeaderMayListTheOldOne() {
+        assertThat(check(new Sentinels(3).switched(2, 3).failingOver("reconf_slaves")))
+                .isEmpty();
+    }
+
     @Test
     void deadSentinelsCountUntilNothingWorksAnyMore() {
         assertThat(check(new Sentinels(5).dead(5)))

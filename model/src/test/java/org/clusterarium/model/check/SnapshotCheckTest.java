@@ -60,6 +60,35 @@ class SnapshotCheckTest {
     }
 
     @Test
+    void aSlotThatMovedBetweenTwoPollsIsNoSplitBrainButATakeoverIs() {
+        ClusterTopology before = Sample.healthy();
+        SlotSet moved = SlotSet.ofSlots(List.of(0));
+        ClusterTopology after = before.with(before.nodes().stream()
+                .map(node -> node.withSlots(
+                        node.id().equals(M2) ? SLOTS2.plus(moved) : node.slots().minus(moved)))
+                .toList());
+
+        DeploymentSnapshot moving = askedLater(M2, after);
+        assertThat(RivalOwners.of(moving).slots()).isEmpty();
+        assertThat(check(moving)).noneMatch(Finding.SlotsClaimedTwice.class::isInstance);
+
+        DeploymentSnapshot split = askedLater(Sample.R2, Sample.failedOver());
+        assertThat(RivalOwners.of(split).disputed()).isEqualTo(SLOTS2);
+        assertThat(check(split)).anyMatch(Finding.SlotsClaimedTwice.class::isInstance);
+    }
+
+    private static DeploymentSnapshot askedLater(NodeId node, ClusterTopology view) {
+        DeploymentSnapshot seen = snapshot(Sample.healthy(), Set.of(), ProcessState.UNKNOWN);
+        Map<NodeId, NodeStatus> nodes = new TreeMap<>(seen.nodes());
+        nodes.put(
+                node,
+                new NodeStatus(node, ProcessState.UNKNOWN, true, 2, 0, 0, 0, 0, OptionalLong.empty(), true, "", false));
+        Map<NodeId, ClusterTopology> views = new TreeMap<>(seen.views());
+        views.put(node, view);
+        return new DeploymentSnapshot(2, seen.topology(), List.of(), nodes, seen.health(), seen.probe(), views);
+    }
+
+    @Test
     void withoutItsMasterAGroupTakesNoWrites() {
         List<Finding> findings = check(snapshot(PAIR, Set.of(M1), ProcessState.UNKNOWN));
         assertThat(findings).contains(new Finding.NodeFailed(M1, List.of(R1)), new Finding.NoMaster(List.of(R1)));

@@ -103,6 +103,14 @@ class TroubledClustersTest {
     }
 
     @Test
+    void mastersThatHaveJustDiedDoNotCountAsVoters() {
+        NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
+
+        assertThat(check(views(HEALTHY, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
+                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 2, 0));
+    }
+
+    @Test
     void aDeadMasterWithoutReplicaIsToldAsSuch() {
         ClusterTopology suspected =
                 Clusters.change(Clusters.fresh(3, 0, 0), id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL));

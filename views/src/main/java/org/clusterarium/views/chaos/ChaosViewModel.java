@@ -198,7 +198,7 @@ public final class ChaosViewModel {
     private List<StorySentence> later(FailoverStory story, long now) {
         Optional<FailoverStory> whole = moment.timeline()
                 .filter(any -> !moment.live().get())
-                .flatMap(timeline -> FailoverStory.latest(timeline, timeline.endMicros()))
+                .flatMap(timeline -> FailoverStory.whole(timeline, timeline.endMicros()))
                 .filter(latest -> latest.startMicros() == story.startMicros());
         return sentences(whole).stream()
                 .filter(sentence -> story.startMicros() + sentence.sinceFaultMicros() > now)

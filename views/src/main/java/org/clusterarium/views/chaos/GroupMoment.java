@@ -53,9 +53,11 @@ final class GroupMoment {
                     messages.get("moment.readOnly", String.join(", ", refusing), refusing.size()), "");
         }
         List<String> away = answering(shown, false, names);
-        return new MomentSentence(
+        MomentSentence state = new MomentSentence(
                 messages.get("moment.group.served", masters.size(), String.join(", ", masters)),
                 away.isEmpty() ? "" : messages.get("moment.group.away", String.join(", ", away), away.size()));
+        // both tell what is so, and neither is a next step
+        return new MomentSentence(state.whole(), "");
     }
 
     /** Names of the masters that answer, or of all servers that do not. */

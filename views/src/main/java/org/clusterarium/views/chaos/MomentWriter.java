@@ -85,6 +85,8 @@ public final class MomentWriter {
                                 "moment.scheduled.next",
                                 names.of(it.candidate()),
                                 quantities.roughSeconds(it.inMicros())));
+            case Situation.Overdue it ->
+                say("overdue", list(it.masters(), names), it.masters().size());
             case Situation.Voting it -> voting(it, names);
             case Situation.Returned it ->
                 say("returned", list(it.masters(), names), it.masters().size());

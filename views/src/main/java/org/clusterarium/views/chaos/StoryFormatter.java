@@ -253,12 +253,14 @@ public final class StoryFormatter {
         return switch (step.kind()) {
             case FAULT, REPAIR ->
                 step.fault().map(fault -> faults.done(fault, names::of)).orElse("");
-            case SILENT, ANSWERS, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
+            case SILENT, ANSWERS, STOPPED, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
             case REFUSES -> messages.get(key + "." + step.obstacle().orElseThrow(), subjects);
             case NO_MAJORITY -> messages.get(key, step.count(), needed);
-            case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA, SPLIT_BRAIN ->
+            case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA ->
                 messages.get(key, actor, subjects);
-            case FAIL_AGREED -> messages.get(key, subjects, count, needed);
+            case SPLIT_BRAIN ->
+                messages.get(names.topology().has(Capability.SLOTS) ? key + ".slots" : key, actor, subjects);
+            case FAIL_AGREED, RETURNED_EMPTY -> messages.get(key, subjects, count, needed);
             case CLUSTER_DOWN -> messages.get(step.count() > 0 ? key + ".uncovered" : key, actor);
             case CLUSTER_UP -> messages.get(key);
             case ELECTION_SCHEDULED -> messages.get(key, actor, quantities.millis(step.durationMicros()), count);
@@ -292,7 +294,7 @@ public final class StoryFormatter {
             case SENTINEL_EVENT -> mood(step.news().orElseThrow().event());
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
-            case REFUSES, SPLIT_BRAIN -> Mood.BAD;
+            case REFUSES, SPLIT_BRAIN, STOPPED, RETURNED_EMPTY -> Mood.BAD;
             case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED -> Mood.WORRYING;
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->
                 Mood.GOOD;

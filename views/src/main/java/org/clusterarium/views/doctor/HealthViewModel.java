@@ -238,8 +238,17 @@ public final class HealthViewModel {
         if (before == now && nodes > MANY_NODES) {
             return sinceJudgedMicros >= HealthJudge.AGAIN_MICROS;
         }
-        boolean isSame = before == now || Examination.isAlike(before, now);
+        boolean isSame = before == now || Examination.isAlike(before, now) && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
+    }
+
+    /** Faults and what Sentinels publish change the verdict, though the servers say the same as before. */
+    private boolean hasEvents(DeploymentSnapshot before, DeploymentSnapshot now) {
+        return moment.timeline()
+                .filter(past -> before.timeMicros() < now.timeMicros()
+                        && !past.events(before.timeMicros() + 1, now.timeMicros() + 1)
+                                .isEmpty())
+                .isPresent();
     }
 
     private boolean isLookDue(DeploymentSnapshot now) {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.Standing;
@@ -53,10 +54,8 @@ public final class HealthWords {
         if (standing.silentSince().orElse(0) > 0) {
             return texts.get("health.silent", time(standing.silentSince().getAsLong()));
         }
-        // that clients cannot write matters more than any risk
         String found = standing.health().findings().stream()
-                .filter(finding -> finding instanceof ServerFinding.ReadOnly
-                        && standing.health().state() == HealthState.AT_RISK)
+                .filter(finding -> isUrgent(finding) && standing.health().state() == HealthState.AT_RISK)
                 .findFirst()
                 .map(findings(names::of)::what)
                 .orElseGet(() -> worst(standing, names));
@@ -66,6 +65,13 @@ public final class HealthWords {
             return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
         return found.isEmpty() && standing.allowance().workUntilMicros() > 0 ? announced(standing) : found;
+    }
+
+    /** That clients cannot write, or that no failover is possible, matters more than any other risk. */
+    private static boolean isUrgent(Finding finding) {
+        return finding instanceof ServerFinding.ReadOnly
+                || finding instanceof SentinelFinding.QuorumLost
+                || finding instanceof SentinelFinding.MajorityLost;
     }
 
     /** The same for the present of a deployment. Servers that refuse the login are not silent. */
@@ -106,7 +112,11 @@ public final class HealthWords {
 
     private String worst(Standing standing, NodeNames names) {
         FindingWords words = findings(names::of);
+        // a master that hangs also holds up those that move keys to it
+        boolean hasSilentMaster =
+                standing.health().findings().stream().anyMatch(ServerFinding.MasterSilent.class::isInstance);
         Map<Class<?>, List<Finding>> kinds = standing.health().findings().stream()
+                .filter(finding -> !hasSilentMaster || finding.area() != Area.SERVICE)
                 .filter(finding -> finding.state() != HealthState.HEALTHY)
                 .filter(finding -> finding.state()
                         == standing.health().findings().getFirst().state())

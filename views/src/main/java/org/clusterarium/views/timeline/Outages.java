@@ -2,6 +2,7 @@ package org.clusterarium.views.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.timeline.Phase.Kind;
@@ -10,6 +11,9 @@ import org.clusterarium.views.timeline.Phase.Kind;
 final class Outages {
     /** Polls see the end of an outage a little later than the promotion that ends it. */
     private static final long POLL_LAG_MICROS = 1_000_000;
+
+    /** A phase of a failover that takes longer is stuck, and the rest of it is an outage. */
+    private static final long MAX_PHASE_MICROS = 8_000_000;
 
     private Outages() {}
 
@@ -27,14 +31,14 @@ final class Outages {
 
     private static List<Phase> find(Kind kind, List<StoryStep> steps, long endMicros) {
         List<Phase> found = new ArrayList<>();
-        boolean lasts = false;
+        StoryStep begun = null;
         for (StoryStep step : steps) {
-            if (!lasts && begins(kind, step)) {
+            if (begun == null && begins(kind, step)) {
                 found.add(new Phase(kind, step.timeMicros(), endMicros));
-                lasts = true;
-            } else if (lasts && ends(kind, step)) {
+                begun = step;
+            } else if (begun != null && ends(kind, begun, step)) {
                 found.add(new Phase(kind, found.removeLast().fromMicros(), step.timeMicros()));
-                lasts = false;
+                begun = null;
             }
         }
         return found;
@@ -49,12 +53,16 @@ final class Outages {
                 };
     }
 
-    private static boolean ends(Kind outage, StoryStep step) {
+    private static boolean ends(Kind outage, StoryStep begun, StoryStep step) {
         return switch (outage) {
             case SPLIT ->
-                step.kind() == StoryKind.REPLICA_FOLLOWS
-                        || step.kind() == StoryKind.RETURNED_AS_REPLICA
-                        || step.kind() == StoryKind.SILENT;
+                List.of(begun.subject(), begun.actor())
+                        .contains(
+                                switch (step.kind()) {
+                                    case REPLICA_FOLLOWS, RETURNED_AS_REPLICA -> step.actor();
+                                    case SILENT -> step.subject();
+                                    default -> Optional.empty();
+                                });
             case UNSERVED -> step.kind() == StoryKind.SLOTS_COVERED;
             default -> step.kind() == StoryKind.ACCEPTS && step.count() == 0;
         };
@@ -63,7 +71,8 @@ final class Outages {
     private static List<Phase> cover(List<Phase> phases, Phase outage) {
         List<Phase> all = new ArrayList<>();
         for (Phase phase : phases) {
-            long from = Math.max(phase.fromMicros(), outage.fromMicros());
+            long usual = outage.kind() == Kind.UNSERVED && isUnderWay(phase.kind()) ? MAX_PHASE_MICROS : 0;
+            long from = Math.max(phase.fromMicros() + usual, outage.fromMicros());
             long to = Math.min(phase.toMicros(), outage.toMicros());
             boolean isFirst = all.isEmpty();
             if (from >= to || !hides(outage.kind(), phase.kind(), isFirst ? Long.MAX_VALUE : to - from)) {
@@ -83,10 +92,15 @@ final class Outages {
         return all;
     }
 
+    private static boolean isUnderWay(Kind phase) {
+        return phase.compareTo(Kind.SUSPECTED) >= 0 && phase.compareTo(Kind.PROMOTED) < 0;
+    }
+
     /** An election stays in sight. The phases before a promotion say themselves why slots are not served. */
     private static boolean hides(Kind outage, Kind phase, long micros) {
         if (outage == Kind.UNSERVED) {
             return phase == Kind.SERVED
+                    || isUnderWay(phase)
                     || micros >= POLL_LAG_MICROS && (phase == Kind.PROMOTED || !phase.isOfFailover());
         }
         return phase != Kind.WAITING && phase != Kind.ELECTION && phase != Kind.PROMOTION;

@@ -36,6 +36,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         PROMOTED(Token.INFO),
         REPAIRED(Token.LINE_STRONG),
         ANSWERS(Token.LINE_STRONG),
+        EMPTIED(Token.DANGER),
         BACK(Token.OK),
         /** The kinds from here on come from {@link Outages}. */
         SPLIT(Token.DANGER),
@@ -118,7 +119,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isOfFailover();
             case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0;
-            case REPAIRED, BACK -> earlier == kind;
+            case REPAIRED, EMPTIED, BACK -> earlier == kind;
             default -> earlier.isOfFailover() && earlier.compareTo(kind) >= 0;
         });
     }
@@ -137,6 +138,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case PROMOTED -> Optional.of(Kind.PROMOTED);
             case REPAIR -> Optional.of(Kind.REPAIRED);
             case ANSWERS, PFAIL_CLEARED -> Optional.of(Kind.ANSWERS);
+            case RETURNED_EMPTY -> Optional.of(Kind.EMPTIED);
             case ALL_RETURNED -> Optional.of(Kind.BACK);
             case SENTINEL_EVENT -> step.news().flatMap(news -> kind(news.event()));
             default -> Optional.empty();

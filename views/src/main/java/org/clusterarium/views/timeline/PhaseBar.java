@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
+import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Brush;
@@ -32,6 +33,7 @@ final class PhaseBar {
     private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
     private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
     private Optional<Timeline> read = Optional.empty();
+    private OptionalLong start = OptionalLong.empty();
     private List<Object> drawn = List.of();
 
     PhaseBar(TimelineViewModel viewModel, Messages messages) {
@@ -49,9 +51,9 @@ final class PhaseBar {
         return canvas;
     }
 
-    /** When the incident began; empty without one. */
+    /** When the incident began, by the clock of its story; empty without one. */
     OptionalLong startMicros() {
-        return phases.size() > 1 ? OptionalLong.of(phases.get(1).fromMicros()) : OptionalLong.empty();
+        return start;
     }
 
     /** Draws only what has changed; called once per frame. */
@@ -87,10 +89,25 @@ final class PhaseBar {
                         .map(Deployment::nowMicros)
                         .orElse(0L));
         boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= readEveryMicros(moment);
-        if (isStale || !read.equals(moment.timeline())) {
+        if (isStale || hasNews(moment, end) || !read.equals(moment.timeline())) {
             read = moment.timeline();
-            read.ifPresent(timeline -> phases = Phase.of(timeline, end));
+            read.ifPresent(timeline -> {
+                phases = Phase.of(timeline, end);
+                start = phases.size() > 1
+                        ? OptionalLong.of(FailoverStory.wholeStartMicros(
+                                timeline, phases.get(1).fromMicros()))
+                        : OptionalLong.empty();
+            });
         }
+    }
+
+    /** A lab that is slowed shows a whole election between two readings. */
+    private boolean hasNews(MomentViewModel moment, long endMicros) {
+        long known = phases.getLast().toMicros();
+        return known < endMicros
+                && moment.snapshot().get().nodes().size() <= MANY_NODES
+                && read.filter(past -> !past.events(known + 1, endMicros + 1).isEmpty())
+                        .isPresent();
     }
 
     /** In slow motion and single steps a millisecond can matter. The story of many nodes takes longer than a frame. */

@@ -85,6 +85,7 @@ public final class Evidence {
             case ServerFinding.RefusesCommands f -> List.of(f.node());
             case ServerFinding.FiguresHidden f -> f.nodes();
             case ServerFinding.FewMasters f -> List.of();
+            case ServerFinding.NetworkCut f -> List.of();
             case ServerFinding.NoSpareReplica f -> List.of(f.master());
             case ServerFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
             case ServerFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());

@@ -303,6 +303,7 @@ public final class FindingWords {
                 of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
             case ServerFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
             case ServerFinding.AofRewriteFailed f -> of(node(f.node()));
+            case ServerFinding.NetworkCut f -> of(f.hosts());
             case ServerFinding.AofMissing f -> of(node(f.node()));
             case ServerFinding.BacklogFillsMemory f ->
                 of(node(f.node()), quantities.bytes(f.backlogBytes()), quantities.bytes(f.maxMemoryBytes()));

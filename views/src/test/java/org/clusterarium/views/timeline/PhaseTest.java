@@ -102,6 +102,15 @@ class PhaseTest {
                 .containsExactly(Kind.HEALTHY, Kind.SILENT, Kind.PROMOTED, Kind.UNSERVED);
     }
 
+    @Test
+    void aFailoverThatIsStuckBecomesAnOutage() {
+        List<StoryStep> steps = List.of(step(StoryKind.SLOTS_LOST, 1, 0), step(StoryKind.FAIL_AGREED, 1, 0));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, HOUR), steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.FAILED, Kind.UNSERVED);
+    }
+
     private static StoryStep said(String event, String text, long micros) {
         return step(StoryKind.SENTINEL_EVENT, micros, 0, Optional.of(SentinelNews.of(event, text)));
     }

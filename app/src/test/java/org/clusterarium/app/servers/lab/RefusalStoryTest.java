@@ -72,6 +72,16 @@ class RefusalStoryTest {
         assertThat(story()).anyMatch(line -> line.endsWith("stop answering"));
     }
 
+    @Test
+    void aTroubleAfterAllWasWellHasAStoryOfItsOwn() {
+        set("A", "min-replicas-to-write", "2");
+        set("A", "min-replicas-to-write", "0");
+        lab.runFor(10 * SECOND);
+        set("B", "min-replicas-to-write", "2");
+
+        assertThat(story()).containsExactly("No writes on B: too few replicas");
+    }
+
     private ClusterNode node(String name) {
         NodeNames names = NodeNames.of(lab.latest());
         return lab.latest().topology().nodes().stream()

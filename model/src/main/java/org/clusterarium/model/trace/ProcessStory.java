@@ -1,0 +1,66 @@
+package org.clusterarium.model.trace;
+
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.NodeId;
+
+/** The steps of a story that no event tells: why a process ended, and what it came back with. */
+final class ProcessStory {
+    /** An event can be earlier than the poll that shows it, and a kill earlier than the end of the process. */
+    private static final long NEAR_MICROS = 3_000_000;
+
+    private ProcessStory() {}
+
+    /** The step about a process that ended on a full disk, unless somebody killed it. */
+    static Optional<StoryStepBuilder> stopped(TraceEvent.ProcessChanged end, Timeline timeline) {
+        long time = end.timeMicros();
+        LastingFaults faults = LastingFaults.at(timeline, time);
+        return timeline.snapshotAt(time).hosts().stream()
+                .filter(host -> host.nodes().contains(end.node()))
+                .map(host -> host.host().name())
+                .filter(host -> faults.all().contains(new Fault.FullDisk(host)))
+                .filter(host -> timeline.events(time - NEAR_MICROS, time + NEAR_MICROS).stream()
+                        .noneMatch(event -> event instanceof TraceEvent.FaultInjected injected
+                                && injected.fault() instanceof Fault.OfProcesses fault
+                                && fault.change() == Fault.Change.KILL
+                                && fault.isFor(host, end.node())))
+                .findFirst()
+                .map(host -> new StoryStepBuilder(StoryKind.STOPPED, end).subject(end.node()));
+    }
+
+    /** The step about a master that is back with fewer than half of its keys. Clients write at once, so it is seldom seen with none. */
+    static Optional<StoryStepBuilder> emptied(NodeId node, TraceEvent back, Timeline timeline) {
+        NodeStatus before = timeline.snapshotAt(back.timeMicros() - 1).nodes().get(node);
+        long had = before == null ? 0 : before.keys();
+        return timeline.snapshots(back.timeMicros(), back.timeMicros() + NEAR_MICROS).stream()
+                .filter(then -> then.answers(node))
+                .findFirst()
+                .filter(then -> then.topology()
+                        .node(node)
+                        .filter(then.topology()::isServing)
+                        .isPresent())
+                .map(then -> then.nodes().get(node))
+                .filter(status -> 2 * status.keys() < had
+                        && !status.obstacles().contains(WriteObstacle.LOADING)
+                        && !status.obstacles().contains(WriteObstacle.UNTOLD))
+                .map(status -> new StoryStepBuilder(StoryKind.RETURNED_EMPTY, back)
+                        .subject(node)
+                        .count((int) Math.min(status.keys(), Integer.MAX_VALUE), (int)
+                                Math.min(had, Integer.MAX_VALUE)));
+    }
+
+    /** Whether the first poll from a moment on finds replicas only. */
+    static boolean lacksMaster(long timeMicros, Timeline timeline) {
+        return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()
+                .limit(1)
+                .anyMatch(ProcessStory::lacksMaster);
+    }
+
+    private static boolean lacksMaster(DeploymentSnapshot then) {
+        return then.nodes().keySet().stream().anyMatch(then::answers)
+                && then.topology().masters().stream().noneMatch(master -> then.answers(master.id()));
+    }
+}
