@@ -57,8 +57,11 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     /** @throws IllegalArgumentException if the lesson asks for a lab that is not possible */
     Scenario scenario() {
-        Scenario usual = Scenario.of(LabOptions.of(english.lab()), Math.max(1, english.lab().seed()));
-        boolean isChallenge = english.pages().stream().flatMap(page -> page.blocks().stream()).anyMatch(Lesson.Goal.class::isInstance);
+        Scenario usual = Scenario.of(
+                LabOptions.of(english.lab()), Math.max(1, english.lab().seed()));
+        boolean isChallenge = english.pages().stream()
+                .flatMap(page -> page.blocks().stream())
+                .anyMatch(Lesson.Goal.class::isInstance);
         return isChallenge ? usual.withWrites(FEW_WRITES) : usual;
     }
 

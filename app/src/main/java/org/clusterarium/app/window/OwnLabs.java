@@ -94,9 +94,11 @@ public final class OwnLabs implements Labs, AutoCloseable {
                             Scenario.of(options, seed),
                             Optional.empty());
                 } else {
+                    // the next lesson then gets the ports that its commands name
+                    running.awaitEnded();
                     run(name, options, texts, wanted.title().isEmpty());
                 }
-            } catch (LabStartException | RuntimeException e) {
+            } catch (LabStartException | InterruptedException | RuntimeException e) {
                 running.tell(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
             }
         });

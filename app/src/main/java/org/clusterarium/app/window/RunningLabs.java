@@ -1,6 +1,8 @@
 package org.clusterarium.app.window;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -16,6 +18,7 @@ final class RunningLabs implements AutoCloseable {
 
     private final WindowViewModel window;
     private final Map<Deployment, Runnable> running = new LinkedHashMap<>();
+    private final List<Thread> ending = new ArrayList<>();
     private boolean closed;
 
     RunningLabs(WindowViewModel window) {
@@ -151,7 +154,21 @@ final class RunningLabs implements AutoCloseable {
         }
         if (end != null) {
             window.onWindowThread(() -> window.remove(deployment));
-            Thread.ofVirtual().name("lab-ender").start(end);
+            synchronized (this) {
+                ending.removeIf(thread -> !thread.isAlive());
+                ending.add(Thread.ofVirtual().name("lab-ender").start(end));
+            }
+        }
+    }
+
+    /** Returns when the labs that were told to end have given up their ports. Not on the window's thread. */
+    void awaitEnded() throws InterruptedException {
+        List<Thread> threads;
+        synchronized (this) {
+            threads = List.copyOf(ending);
+        }
+        for (Thread thread : threads) {
+            thread.join();
         }
     }
 

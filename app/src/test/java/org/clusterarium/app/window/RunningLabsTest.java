@@ -1,11 +1,14 @@
 package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.watch.Deployment;
@@ -41,6 +44,19 @@ class RunningLabsTest {
         assertThat(step.name()).isEqualTo(button);
         window.dismissNotice();
         step.run().run();
+    }
+
+    @Test
+    void theNextLabCanWaitUntilAnEndedOneHasGivenUpItsPorts() throws InterruptedException {
+        CompletableFuture<Void> closing = new CompletableFuture<>();
+        ready.accept(future, closing::join);
+        running.end(future);
+        Thread next = Thread.ofVirtual().start(() -> assertThatNoException().isThrownBy(running::awaitEnded));
+
+        Eventually.isTrue("the next lab waits", () -> next.getState() == Thread.State.WAITING);
+        closing.complete(null);
+
+        next.join();
     }
 
     @Test

@@ -58,6 +58,9 @@ public sealed interface Situation {
     /** No node has ever owned these slots, or the owner gave them up. */
     record Unassigned(SlotSet slots) implements Situation {}
 
+    /** So many servers know each other, and none of them owns a slot yet. */
+    record Met(int servers) implements Situation {}
+
     /** Every slot has a living master, but some still refuse commands. */
     record Refused(int slots) implements Situation {}
 

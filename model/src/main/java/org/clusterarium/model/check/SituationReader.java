@@ -62,6 +62,9 @@ final class SituationReader {
             return forecast.hasMajority() ? ofLost(forecast) : new Situation.NoMajority(forecast.votes());
         }
         SlotSet holes = SlotSet.ALL.minus(topology.assignedSlots());
+        if (holes.size() == HashSlot.COUNT && topology.nodes().size() > 1 && shown.knowEachOther()) {
+            return new Situation.Met(topology.nodes().size());
+        }
         if (!holes.isEmpty()) {
             return new Situation.Unassigned(holes);
         }

@@ -78,6 +78,13 @@ public record DeploymentSnapshot(
         return status != null && status.reachable();
     }
 
+    /** Whether every node that has given its view of the cluster knows all nodes. False without any view. */
+    public boolean knowEachOther() {
+        return !views.isEmpty()
+                && views.values().stream()
+                        .allMatch(view -> view.memberCount() == topology.nodes().size());
+    }
+
     /** The masters that answer and refuse writes, as far as polls prove it; each with one reason. */
     public Map<NodeId, WriteObstacle> refusals() {
         Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();

@@ -40,7 +40,7 @@ public enum Condition {
     /** The client has looked for its acknowledged writes, and some are gone. */
     WRITES_LOST("writes lost", sight -> sight.says(Question.WRITES_KEPT, Answer.NO)),
     /** Every server knows all others. */
-    MET("met", Sight::knowEachOther),
+    MET("met", sight -> sight.now().knowEachOther()),
     /** Every node that answers says {@code cluster_state:fail}. */
     CLUSTER_DOWN(
             "cluster down",
@@ -110,13 +110,6 @@ public enum Condition {
         boolean published(String channel) {
             return happened(event ->
                     event instanceof TraceEvent.SentinelSaid it && it.event().equals(channel));
-        }
-
-        boolean knowEachOther() {
-            return !now.views().isEmpty()
-                    && now.views().values().stream()
-                            .allMatch(view ->
-                                    view.memberCount() == now.topology().nodes().size());
         }
 
         boolean hasUnlinkedReplica() {

@@ -2,14 +2,13 @@ package org.clusterarium.test.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.scene.control.ChoiceBox;
-import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.views.timeline.TimelineViewModel;
 import java.nio.file.Path;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import org.clusterarium.app.window.OwnLabs;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.test.server.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -103,7 +103,8 @@ class PresenterRemoteTest {
             cut.addAll(window.get(() ->
                     CutTexts.in(window.find("#window").getFirst().getScene().getRoot())));
             if (window.get(() -> !window.find("#lesson-begin").isEmpty()
-                    || isAtTheEnd((ScrollPane) window.find("#lesson .scroll-pane").getFirst()))) {
+                    || isAtTheEnd(
+                            (ScrollPane) window.find("#lesson .scroll-pane").getFirst()))) {
                 return;
             }
             window.key(KeyCode.PAGE_DOWN);

@@ -1,12 +1,12 @@
 package org.clusterarium.views.chaos;
 
-import javafx.beans.value.ObservableValue;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.text.Text;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -69,7 +69,8 @@ public final class MomentView extends Label {
             explained = moment.explainedStep();
             Optional<MomentSentence> news = timeline.flatMap(past -> narrator.news(past, now, explained));
             isNews = news.isPresent();
-            sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty()))).orElse(MomentSentence.NONE);
+            sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty())))
+                    .orElse(MomentSentence.NONE);
         }
         MomentSentence told = explained.isPresent() ? sentence : lesson.apply(sentence);
         boolean leads = leads(told, now);

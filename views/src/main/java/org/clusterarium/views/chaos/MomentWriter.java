@@ -94,6 +94,7 @@ public final class MomentWriter {
                 say("abandoned", list(it.masters(), names), it.masters().size(), slots(it.slots()));
             case Situation.Unassigned it ->
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
+            case Situation.Met it -> say("met", quantities.count(it.servers()));
             case Situation.Refused it -> say("refused", quantities.count(it.slots()), it.slots());
             case Situation.ReadOnly it ->
                 say("readOnly", list(it.masters(), names), it.masters().size());

@@ -1,14 +1,14 @@
 package org.clusterarium.views.chaos;
 
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import java.util.function.LongFunction;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongFunction;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.words.Messages;
@@ -42,8 +42,15 @@ final class StepReasons {
     /** That a replica has failed changes nothing for clients. */
     private static boolean isAboutReplica(StoryStep step, ClusterTopology then) {
         boolean isVerdict = step.kind() == StoryKind.PFAIL || step.kind() == StoryKind.FAIL_AGREED;
-        return isVerdict && step.subject().flatMap(then::node).filter(ClusterNode::isReplica).isPresent()
-                || step.news().filter(news -> news.event().equals("+sdown") && !news.type().equals("master")).isPresent();
+        return isVerdict
+                        && step.subject()
+                                .flatMap(then::node)
+                                .filter(ClusterNode::isReplica)
+                                .isPresent()
+                || step.news()
+                        .filter(news ->
+                                news.event().equals("+sdown") && !news.type().equals("master"))
+                        .isPresent();
     }
 
     private static String name(StoryStep step) {

@@ -1,6 +1,5 @@
 package org.clusterarium.views.chaos;
 
-import java.util.function.LongFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -75,7 +75,9 @@ public final class StoryFormatter {
             }
         }
         return sentences(
-                story, snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(past)), past::snapshotAt);
+                story,
+                snapshot.topology().has(Capability.BUS) ? names : names.with(LoggedSentinels.addresses(past)),
+                past::snapshotAt);
     }
 
     private static Stream<NodeId> nodes(StoryStep step) {
@@ -84,7 +86,8 @@ public final class StoryFormatter {
         return Stream.of(step.subject(), step.actor(), hit).flatMap(Optional::stream);
     }
 
-    private List<StorySentence> sentences(Optional<FailoverStory> story, NodeNames names, LongFunction<DeploymentSnapshot> snapshots) {
+    private List<StorySentence> sentences(
+            Optional<FailoverStory> story, NodeNames names, LongFunction<DeploymentSnapshot> snapshots) {
         List<StoryStep> steps = story.map(FailoverStory::steps).orElse(List.of()).stream()
                 // Sentinels publish some events for programs only
                 .filter(step -> step.news()

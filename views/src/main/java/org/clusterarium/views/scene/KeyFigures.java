@@ -111,7 +111,10 @@ final class KeyFigures {
     }
 
     private Optional<Curve> arrow(NodeId from, NodeId to) {
-        return scene.layout().spot(from).flatMap(start -> scene.layout().spot(to).map(end -> scene.routes().arrow(start, end)));
+        return scene.layout()
+                .spot(from)
+                .flatMap(start ->
+                        scene.layout().spot(to).map(end -> scene.routes().arrow(start, end)));
     }
 
     private void drawLoss(NodeId master, Point place) {

@@ -1,11 +1,11 @@
 package org.clusterarium.views.shell;
 
-import javafx.beans.value.ObservableValue;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -118,7 +118,8 @@ final class AnswerView extends HBox {
                     known,
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
-            answer.setText(!lead.getValue().isEmpty() ? lead.getValue() : reason.isEmpty() ? words.meaning(now) : reason);
+            answer.setText(
+                    !lead.getValue().isEmpty() ? lead.getValue() : reason.isEmpty() ? words.meaning(now) : reason);
             Hint.explain(answer, answer.getText());
             fit();
             Hint.explain(state, messages.get("health.help"));

@@ -11,6 +11,7 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -101,6 +102,11 @@ final class WindowContent extends StackPane {
         subscriptions.add(aids::dispose);
         subscriptions.add(window.presenting().subscribe(this::present));
         subscriptions.add(window.lesson().isBeside().subscribe(isBeside -> showLesson(page, isBeside)));
+        subscriptions.add(window.presenting().and(window.lesson().isBeside()).subscribe((before, after) -> {
+            if (window.page().get() instanceof Page.Empty || window.page().get() instanceof Page.All) {
+                showPage(window.page().get());
+            }
+        }));
         subscriptions.add(window.staged().staged().subscribe((before, after) -> {
             if (before.isPresent()
                     && after.isEmpty()
@@ -284,6 +290,8 @@ final class WindowContent extends StackPane {
                 .setAll(
                         switch (page) {
                             case Page.Watching watching -> deployment();
+                            case Page.All all when isBetweenLessons() -> new Region();
+                            case Page.Empty empty when isBetweenLessons() -> new Region();
                             case Page.All all -> {
                                 FleetView made = new FleetView(
                                         window.fleet(), new FleetWays(window, dialogs), messages.locale());
@@ -296,6 +304,11 @@ final class WindowContent extends StackPane {
                         });
         fleet.ifPresent(FleetView::takeFocus);
         migration.ifPresent(MigrationView::takeFocus);
+    }
+
+    /** A class waits for the lab of the next lesson, and has nothing to choose. */
+    private boolean isBetweenLessons() {
+        return window.presenting().get() && window.lesson().isBeside().get();
     }
 
     private void showLesson(BorderPane page, boolean isBeside) {

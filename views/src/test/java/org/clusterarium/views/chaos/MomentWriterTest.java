@@ -75,6 +75,7 @@ class MomentWriterTest {
                         new Situation.Returned(some),
                         new Situation.Abandoned(some, slots),
                         new Situation.Unassigned(slots),
+                        new Situation.Met(6),
                         new Situation.Unassigned(SlotSet.ALL),
                         new Situation.Refused(some.size()),
                         new Situation.Replaced(one, other),

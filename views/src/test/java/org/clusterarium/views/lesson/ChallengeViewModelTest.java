@@ -1,18 +1,18 @@
 package org.clusterarium.views.lesson;
 
-import org.clusterarium.model.trace.RecordedTimeline;
-import java.util.ArrayList;
-import org.clusterarium.model.lesson.Challenge;
-import java.util.concurrent.CompletableFuture;
-import org.clusterarium.model.lesson.ExperimentProblem;
-import org.clusterarium.model.deployment.Fault;
-import java.util.List;
-import org.clusterarium.views.SampleDeployment;
-import org.junit.jupiter.api.Test;
-import org.clusterarium.model.trace.TraceEvent;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.Challenge;
+import org.clusterarium.model.lesson.ExperimentProblem;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.SampleDeployment;
+import org.junit.jupiter.api.Test;
 
 class ChallengeViewModelTest {
     private static final Challenge.Verdict VERDICT = new Challenge.Verdict.WrongCount(1, 2);
@@ -20,15 +20,16 @@ class ChallengeViewModelTest {
     private final SampleDeployment lab = new SampleDeployment(SampleDeployment.END);
     private final CompletableFuture<Challenge.Verdict> said = new CompletableFuture<>();
     private final List<Throwable> failures = new ArrayList<>();
-    private final ChallengeViewModel attempt =
-            new ChallengeViewModel(Challenge.read("moves 2\nexpect writes lost", 1), lab, SampleDeployment.END, () -> {});
+    private final ChallengeViewModel attempt = new ChallengeViewModel(
+            Challenge.read("moves 2\nexpect writes lost", 1), lab, SampleDeployment.END, () -> {});
 
     private void check() {
         attempt.check((challenge, simulation, since) -> said, Runnable::run, failures::add);
     }
 
     private void move() {
-        ((RecordedTimeline) lab.timeline()).append(new TraceEvent.FaultInjected(SampleDeployment.END + 1, new Fault.KillHost("host01")));
+        ((RecordedTimeline) lab.timeline())
+                .append(new TraceEvent.FaultInjected(SampleDeployment.END + 1, new Fault.KillHost("host01")));
         attempt.look();
     }
 
@@ -41,7 +42,9 @@ class ChallengeViewModelTest {
 
         move();
 
-        assertThat(attempt.moves()).as("faults before the challenge are no moves").containsExactly(new Fault.KillHost("host01"));
+        assertThat(attempt.moves())
+                .as("faults before the challenge are no moves")
+                .containsExactly(new Fault.KillHost("host01"));
         assertThat(attempt.verdict()).isEmpty();
     }
 
@@ -68,8 +71,11 @@ class ChallengeViewModelTest {
     void anAuthorLearnsTheLineOfAMistake() {
         for (String wrong : List.of("moves many", "allow dance", "expect luck", "dance")) {
             assertThatThrownBy(() -> Challenge.read("# rules\n" + wrong + "\nexpect healed", 7))
-                    .isInstanceOfSatisfying(ExperimentProblem.class, problem -> assertThat(problem.line()).isEqualTo(8));
+                    .isInstanceOfSatisfying(
+                            ExperimentProblem.class,
+                            problem -> assertThat(problem.line()).isEqualTo(8));
         }
-        assertThatThrownBy(() -> Challenge.read("expect healed\nkill host01", 1)).hasMessageContaining("ends with");
+        assertThatThrownBy(() -> Challenge.read("expect healed\nkill host01", 1))
+                .hasMessageContaining("ends with");
     }
 }

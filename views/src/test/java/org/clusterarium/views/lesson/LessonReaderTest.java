@@ -89,11 +89,15 @@ class LessonReaderTest {
                 .isEqualTo(english.pages().stream().map(Page::experiment).toList());
         assertThat(rightAnswers(chinese)).isEqualTo(rightAnswers(english));
         assertThat(goals(chinese)).isEqualTo(goals(english));
-        assertThat(LessonCatalog.Chapter.CHALLENGES.ids().contains(id) ? goals(english) : rightAnswers(english)).isNotEmpty();
+        assertThat(LessonCatalog.Chapter.CHALLENGES.ids().contains(id) ? goals(english) : rightAnswers(english))
+                .isNotEmpty();
     }
 
     private static List<Lesson.Block> goals(Lesson lesson) {
-        return lesson.pages().stream().flatMap(page -> page.blocks().stream()).filter(Lesson.Goal.class::isInstance).toList();
+        return lesson.pages().stream()
+                .flatMap(page -> page.blocks().stream())
+                .filter(Lesson.Goal.class::isInstance)
+                .toList();
     }
 
     private static List<Integer> rightAnswers(Lesson lesson) {

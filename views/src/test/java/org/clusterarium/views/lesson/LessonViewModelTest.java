@@ -2,11 +2,12 @@ package org.clusterarium.views.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Condition;
@@ -126,7 +127,10 @@ class LessonViewModelTest {
         lesson.goOn();
         lesson.goBack();
         assertThat(lesson.page().get()).as("pressed too often").isEqualTo(1);
-        assertThat(lesson.run(lesson.current().experiment().orElseThrow()).orElseThrow().waitsFor()).contains(new Experiment.Until(Condition.PROMOTED));
+        assertThat(lesson.run(lesson.current().experiment().orElseThrow())
+                        .orElseThrow()
+                        .waitsFor())
+                .contains(new Experiment.Until(Condition.PROMOTED));
 
         sample.setNow(SampleDeployment.END);
         lesson.pulse(1_000_000);
@@ -145,14 +149,16 @@ class LessonViewModelTest {
         assertThat(lesson.page().get()).isEqualTo(1);
     }
 
+    /** The page of that experiment asks about a pause of one second, so the time is the fault itself. */
     @Test
-    void noExperimentOfTheCatalogWaitsForATime() {
+    void theOnlyTimeThatAnExperimentOfTheCatalogWaitsForIsTheLengthOfAPause() {
         assertThat(LessonCatalog.IDS.stream()
                         .flatMap(id -> LessonCatalog.lesson(id, Locale.ENGLISH).pages().stream())
-                        .flatMap(page -> page.experiment().stream())
-                        .flatMap(experiment -> experiment.steps().stream()))
-                .isNotEmpty()
-                .noneMatch(Experiment.Wait.class::isInstance);
+                        .flatMap(page -> page.experiment().stream()
+                                .flatMap(experiment -> experiment.steps().stream())
+                                .filter(Experiment.Wait.class::isInstance)
+                                .map(wait -> Map.entry(page.title(), wait))))
+                .containsExactly(Map.entry("One second", new Experiment.Wait(1_000_000)));
     }
 
     @Test

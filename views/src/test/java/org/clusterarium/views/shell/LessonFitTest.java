@@ -3,17 +3,17 @@ package org.clusterarium.views.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
 import org.clusterarium.views.FxStage;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.lesson.LessonViewModel;
-import java.util.List;
-import java.util.Locale;
-import javafx.scene.Node;
-import javafx.application.Platform;
-import org.clusterarium.views.SampleDeployment;
-import javafx.scene.Scene;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +35,9 @@ class LessonFitTest {
             stage.show();
             window.present();
             try {
-                return LessonCatalog.IDS.stream().flatMap(id -> hiddenStarts(id, view).stream()).toList();
+                return LessonCatalog.IDS.stream()
+                        .flatMap(id -> hiddenStarts(id, view).stream())
+                        .toList();
             } finally {
                 view.dispose();
                 stage.close();

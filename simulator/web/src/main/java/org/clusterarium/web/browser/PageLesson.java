@@ -51,16 +51,15 @@ final class PageLesson {
         boolean disturbs = begun.get(number).disturbs();
         ExperimentWords words = new ExperimentWords(language);
         // the picture of an election is some seconds behind the lab
-        boolean isBehind = player.isLive() && player.momentMicros() < Math.min(player.messageMicros(), one.run().endMicros().orElse(0));
+        boolean isBehind = player.isLive()
+                && player.momentMicros()
+                        < Math.min(player.messageMicros(), one.run().endMicros().orElse(0));
         Optional<ExperimentRun.Result> result = one.result().filter(any -> !isBehind);
         JsonText json = new JsonText().begin('{').put("done", result.isPresent());
         json.put("problem", one.problem()).put("disturbs", disturbs);
         json.put("waiting", one.isRunning() || isBehind ? words.waiting(one.run()) : "");
         json.name("outcome").begin('[');
-        result.filter(any -> disturbs)
-                .map(words::outcome)
-                .orElse(List.of())
-                .forEach(json::value);
+        result.filter(any -> disturbs).map(words::outcome).orElse(List.of()).forEach(json::value);
         json.end(']').name("typed").begin('[');
         for (ExperimentRun.Typed typed : one.run().typed()) {
             json.begin('{')
