@@ -59,7 +59,7 @@ public final class SystemCommands {
         // the passwords of the servers are not its business
         builder.environment().keySet().removeIf(name -> name.matches("(REDISCLI|CLUSTERARIUM).*_(AUTH|PASSWORD)"));
         builder.environment().putAll(variables);
-        Process process = builder.start();
+        Process process = start(builder);
         Thread.startVirtualThread(() -> feed(process, input));
         try {
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -72,6 +72,14 @@ public final class SystemCommands {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
             }
+        }
+    }
+
+    private static Process start(ProcessBuilder builder) throws IOException {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new IOException(builder.command().getFirst() + " could not be started", e);
         }
     }
 

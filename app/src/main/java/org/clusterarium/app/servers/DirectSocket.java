@@ -211,6 +211,17 @@ public final class DirectSocket implements KeyWriter {
         return reader.read(in, into, from, length);
     }
 
+    /** Whether the server has ended a connection on which no reply is due. Takes a millisecond, and changes the patience. */
+    private boolean hasEnded() {
+        try {
+            patience(1);
+            fill();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
     private int fill() throws IOException {
         int count = reader.fill(in);
         if (count < 0) {
@@ -277,6 +288,13 @@ public final class DirectSocket implements KeyWriter {
             lastFailure = failure;
             notBeforeNanos =
                     System.nanoTime() + options.limits().shortestRetry().toNanos();
+        }
+
+        /** Lets go of an idle connection that the server has ended meanwhile, for example by a restart. */
+        synchronized void dropIfEnded() {
+            if (socket != null && socket.hasEnded()) {
+                disconnect();
+            }
         }
 
         /** The connection is of no use any more; what was waited for fails. */

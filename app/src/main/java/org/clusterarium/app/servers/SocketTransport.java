@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.clusterarium.app.servers.DirectSocket.DirectConnector;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -117,6 +118,9 @@ final class SocketTransport implements Transport {
         private static final Set<TroubleKind> TURNED_AWAY =
                 Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
 
+        /** A connection that has rested for so long is examined before a command is lost on it. */
+        private static final long IDLE_MILLIS = 1_000;
+
         private final LongSupplier patienceMillis;
         private final DirectConnector connector;
         private final BlockingQueue<Request> waiting = new LinkedBlockingQueue<>();
@@ -156,7 +160,12 @@ final class SocketTransport implements Transport {
         private void work() {
             try {
                 while (true) {
-                    List<Request> together = new ArrayList<>(List.of(waiting.take()));
+                    Request first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+                    if (first == null) {
+                        first = waiting.take();
+                        connector.dropIfEnded();
+                    }
+                    List<Request> together = new ArrayList<>(List.of(first));
                     waiting.drainTo(together);
                     carryOut(together);
                 }

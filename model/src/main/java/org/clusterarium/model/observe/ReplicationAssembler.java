@@ -12,6 +12,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
 
 /**
  * Makes one picture of what servers outside a cluster say: each knows only its neighbours. Remembers who was there, because a master
@@ -22,6 +23,7 @@ public final class ReplicationAssembler {
 
     private final Map<NodeId, ClusterNode> remembered = new LinkedHashMap<>();
     private final Map<NodeId, NodeId> aliases = new LinkedHashMap<>();
+    private boolean hasLooked;
 
     public ReplicationAssembler() {
         this(List.of());
@@ -34,11 +36,28 @@ public final class ReplicationAssembler {
 
     /** Gives every server the view of all of them. Answers of cluster nodes are left as they are. */
     public List<NodeObservation> look(List<NodeObservation> answers) {
-        return look(answers, List.of());
+        return merge(answers, List.of());
     }
 
-    /** The same without the servers that a lab has removed: they would count as dead. */
+    /**
+     * The same for a lab. Servers that it has removed are left out: they would count as dead. So is an empty server that it has started later and that has
+     * joined nothing yet: it would count as a second master.
+     */
     public List<NodeObservation> look(List<NodeObservation> answers, List<NodeAddress> removed) {
+        List<NodeObservation> members = answers.stream()
+                .filter(answer -> !hasLooked || isMember(answer))
+                .toList();
+        hasLooked |= !answers.isEmpty();
+        return merge(members, removed);
+    }
+
+    private boolean isMember(NodeObservation answer) {
+        return answer.shape() != Shape.STANDALONE
+                || answer.info().keys() > 0
+                || answer.id().filter(remembered::containsKey).isPresent();
+    }
+
+    private List<NodeObservation> merge(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> own = answers.stream()
                 .filter(answer -> !answer.shape().has(Capability.BUS))
                 .toList();

@@ -1,9 +1,13 @@
 package org.clusterarium.model.operation;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
 
 /**
  * An operation at a moment.
@@ -61,6 +65,32 @@ public record OperationProgress(
                 waitsForPerson,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The same with the slots of failed steps that have arrived by now: servers may finish a move after the step has given up. */
+    public OperationProgress seenIn(ClusterTopology now) {
+        Map<Integer, Integer> byStep = new HashMap<>(slotsByStep);
+        int done = doneSlots;
+        for (OperationStep step : state.steps(StepStatus.FAILED)) {
+            int known = byStep.getOrDefault(step.number(), 0);
+            int arrived = step.move()
+                    .map(move -> move.slots().and(now.slotsOf(move.target())).size())
+                    .orElse(0);
+            done += byStep.merge(step.number(), arrived, Math::max) - known;
+        }
+        return new OperationProgress(
+                state,
+                Math.min(allSlots, done),
+                allSlots,
+                byStep,
+                movedKeys,
+                travelling,
+                elapsedMillis,
+                remainingMillis,
+                pace,
+                waitsForPerson,
+                awaited,
+                problem);
     }
 
     /** Whether the moved keys are an estimate. */

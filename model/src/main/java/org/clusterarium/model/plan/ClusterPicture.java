@@ -88,6 +88,13 @@ public record ClusterPicture(
                                 && hostOf(node).equals(host));
     }
 
+    /** Whether other nodes hold it for dead, or Sentinels do and it does not answer. The replicas of a master that hangs still say that their link is up. */
+    public boolean isDown(ClusterNode node) {
+        return !node.isUsable()
+                || !facts.containsKey(node.id())
+                        && !watching.reports().holdingDown(node.address()).isEmpty();
+    }
+
     public NodeFacts factsOf(NodeId node) {
         return facts.getOrDefault(node, NodeFacts.UNKNOWN);
     }

@@ -78,14 +78,14 @@ public final class FailoverPlanner {
         if (!replica.isUsable()) {
             throw new RefusedException(PlanObstacle.REPLICA_UNREACHABLE, id);
         }
-        if (master.isUsable() && !picture.factsOf(id).masterLinkUp()) {
+        if (!picture.isDown(master) && !picture.factsOf(id).masterLinkUp()) {
             throw new RefusedException(PlanObstacle.LINK_DOWN, id);
         }
         return replica;
     }
 
     private static FailoverMode mode(ClusterPicture picture, ClusterNode master, boolean allowTakeover) {
-        if (master.isUsable()) {
+        if (!picture.isDown(master)) {
             return FailoverMode.ORDERLY;
         }
         if (!picture.topology().has(Capability.BUS)) {

@@ -113,6 +113,15 @@ public record Plan(
         return moves().stream().map(SlotMove::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
+    /** The Sentinels that join the deployment by this plan. */
+    public List<NodeAddress> joiningSentinels() {
+        return steps.stream()
+                .filter(step -> kind == PlanKind.ADD_NODE && step instanceof SentinelStep.Monitor)
+                .map(step -> ((SentinelStep.Monitor) step).sentinel())
+                .distinct()
+                .toList();
+    }
+
     /** The Sentinels that leave the deployment by this plan. */
     public List<NodeAddress> leavingSentinels() {
         return steps.stream()

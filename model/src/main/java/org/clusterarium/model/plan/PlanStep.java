@@ -302,7 +302,7 @@ public sealed interface PlanStep {
     record Shutdown(NodeId node) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay);
+            return StepRule.lasts(now -> now.remove(node));
         }
     }
 

@@ -10,6 +10,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -59,7 +60,7 @@ public final class RemoveNodePlanner {
         return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
     }
 
-    /** Outside a cluster only replicas leave, and no node has to forget them. */
+    /** Outside a cluster only replicas leave. Sentinels would bring a living one back, so they forget it when it has ended. */
     private static Plan detach(ClusterPicture picture, ClusterNode leaving, boolean shutdown) {
         if (!leaving.isUsable()) {
             throw new RefusedException(PlanObstacle.UNREACHABLE, leaving.id());
@@ -68,6 +69,15 @@ public final class RemoveNodePlanner {
                 leaving.masterId().orElseThrow(() -> new RefusedException(PlanObstacle.IS_THE_MASTER, leaving.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
         rehomeReplicas(plan, picture, leaving);
+        // by its master: Sentinels learn of a new replica up to ten seconds late
+        NodeAddress followed = picture.member(master).address();
+        Optional<String> watched = picture.watching().reports().nameOf(followed);
+        if (shutdown && watched.isPresent()) {
+            plan.add(new PlanStep.Shutdown(leaving.id()));
+            SentinelPlanner.forgetReplica(picture, watched.get(), leaving.address())
+                    .forEach(plan::add);
+            return plan.build();
+        }
         plan.add(new PlanStep.Detach(leaving.id(), master));
         return (shutdown ? plan.add(new PlanStep.Shutdown(leaving.id())) : plan).build();
     }

@@ -1,7 +1,9 @@
 package org.clusterarium.model.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -10,6 +12,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
@@ -40,22 +43,32 @@ public final class SentinelPlanner {
      */
     public static Plan forgetDead(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
-        planner.reset(name, planner.opinions(name));
+        resets(name, planner.opinions(name), any -> true).forEach(planner.plan::add);
         return planner.plan.build();
     }
 
-    private void reset(String name, List<SentinelReports.Opinion> opinions) {
+    /** The steps by which all Sentinels forget a replica that has ended; refused as {@link #forgetDead}. */
+    static List<PlanStep> forgetReplica(ClusterPicture picture, String name, NodeAddress gone) {
+        return resets(
+                name,
+                new SentinelPlanner(picture).opinions(name),
+                replica -> !replica.instance().address().hostAndPort().equals(gone.hostAndPort()));
+    }
+
+    /** @param stays the replicas that each Sentinel must find again */
+    private static List<PlanStep> resets(
+            String name, List<SentinelReports.Opinion> opinions, Predicate<ReplicaReport> stays) {
+        List<PlanStep> steps = new ArrayList<>();
         for (SentinelReports.Opinion one : opinions) {
             boolean isCalm = one.master().instance().state() == DownState.UP
                     && one.master().failoverState().isEmpty();
             if (!isCalm) {
                 throw new RefusedException(PlanObstacle.NO_RESET_NOW, name);
             }
+            int replicas = (int) one.master().heirs().stream().filter(stays).count();
+            steps.add(new SentinelStep.Reset(name, one.sentinel().address(), opinions.size() - 1, replicas));
         }
-        for (SentinelReports.Opinion one : opinions) {
-            plan.add(new SentinelStep.Reset(
-                    name, one.sentinel().address(), opinions.size() - 1, usableReplicas(one.master())));
-        }
+        return steps;
     }
 
     /** A new Sentinel watches every master, with the settings of the others. They find it by its hello messages. */
@@ -95,7 +108,7 @@ public final class SentinelPlanner {
             }
             planner.plan.add(
                     new SentinelStep.Remove(master.name(), master.instance().address(), quorum, leaving.address()));
-            planner.reset(master.name(), others);
+            resets(master.name(), others, any -> true).forEach(planner.plan::add);
         }
         return planner.plan.build();
     }

@@ -26,6 +26,9 @@ public record NewLab(
         String title,
         int port,
         Optional<String> password) {
+    /** The most masters and replicas that a lab or a simulation begins with. */
+    public static final int MAX_NODES = 200;
+
     /** Of a lab that is called by its shape. */
     public NewLab(
             Kind kind,

@@ -194,4 +194,32 @@ class SentinelPlannerTest {
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining(NAME);
     }
+
+    @Test
+    void aReplicaIsShutDownBeforeTheSentinelsForgetIt() {
+        Plan plan = RemoveNodePlanner.plan(
+                picture(new Sentinels(3)),
+                new RemoveNodePlanner.RemoveNodeRequest(server(2), ClusterPicture.Measure.SLOTS, false, true));
+
+        assertThat(plan.steps())
+                .containsExactly(
+                        new PlanStep.Shutdown(server(2)),
+                        new SentinelStep.Reset(NAME, ALL.get(0), 2, 1),
+                        new SentinelStep.Reset(NAME, ALL.get(1), 2, 1),
+                        new SentinelStep.Reset(NAME, ALL.get(2), 2, 1));
+    }
+
+    @Test
+    void aSilentMasterThatSentinelsHoldDownIsNotAskedToHandOver() {
+        // as its replicas see a master that hangs
+        ClusterPicture hanging = picture(new Sentinels(3))
+                .with(Watching.by(new Sentinels(3).master("master,s_down").reports()));
+
+        assertThat(SentinelPlanner.failOver(hanging, NAME, Optional.empty())
+                        .steps()
+                        .getFirst())
+                .isInstanceOfSatisfying(
+                        SentinelStep.FailOver.class,
+                        step -> assertThat(step.mode()).isEqualTo(FailoverMode.TAKEOVER));
+    }
 }

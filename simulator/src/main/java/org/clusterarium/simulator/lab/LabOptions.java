@@ -45,8 +45,6 @@ public record LabOptions(
     /** Bus ports are 10000 higher and must exist, for every node of a host. */
     private static final int HIGHEST_BASE_PORT = 55_435;
 
-    private static final int MOST_NODES = 200;
-
     /** Nodes that answer as they do by default. */
     public LabOptions(int hosts, int masters, int replicas, int basePort, long nodeTimeoutMillis) {
         this(hosts, masters, replicas, basePort, nodeTimeoutMillis, ServerVersion.REDIS_7_0.label());
@@ -76,7 +74,7 @@ public record LabOptions(
         require(sentinels >= 0 && sentinels <= 50, "Sentinels must be 1 to 50, not " + sentinels);
         require(masters >= least && masters <= 100, "masters must be " + least + " to 100, not " + masters);
         require(replicas >= 0 && replicas <= 5, "replicas must be 0 to 5, not " + replicas);
-        require(masters * (replicas + 1) <= MOST_NODES, "a lab has at most " + MOST_NODES + " nodes");
+        require(masters * (replicas + 1) <= NewLab.MAX_NODES, "a lab has at most " + NewLab.MAX_NODES + " nodes");
         require(
                 basePort >= 0 && basePort <= highestBasePort(sentinels),
                 "base port must be 0 (free ports) or 1 to " + highestBasePort(sentinels) + ", not " + basePort);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.control.ComboBox;
@@ -17,6 +18,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.test.server.Await;
+import org.clusterarium.views.chaos.FaultItems;
+import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +36,7 @@ class LabNodesWindowTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"CLUSTER, false, 0", "CLUSTER, true, 4096", "SENTINELS, false, 0"})
+    @CsvSource({"CLUSTER, false, 0", "CLUSTER, true, 4096", "SENTINELS, false, 0", "SENTINELS, true, 0"})
     void theWizardStartsANodeAndTheOtherOneStopsIt(NewLab.Kind kind, boolean isSimulated, int slots) {
         boolean isCluster = kind == NewLab.Kind.CLUSTER;
         try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
@@ -82,11 +85,6 @@ class LabNodesWindowTest {
                     "it has a name",
                     () -> NodeNames.of(now(window)).of(added.id()).matches(slots > 0 ? "D" : "[ABC]3"));
             window.picture("lab-node-added-" + kind + "-" + isSimulated);
-            if (!isCluster) {
-                // the program refuses to remove a replica, because its Sentinels would bring it back
-                return;
-            }
-
             window.onFx(() -> window.window().selection().node().set(Optional.of(added.id())));
             window.press("wizard.remove-node");
             apply(window);
@@ -113,7 +111,11 @@ class LabNodesWindowTest {
                     () -> now(window).sentinels().answering().size() == 3);
 
             startOnNewHost(window, "add-node-kind-server");
-            window.click("wizard-cancel");
+            window.click("wizard-next");
+            assertThat(window.get(() -> now(window).topology().masters()))
+                    .as("it has joined nothing")
+                    .hasSize(1);
+            window.click("operation-discard");
             await(
                     window,
                     "the idle server is gone",
@@ -128,6 +130,20 @@ class LabNodesWindowTest {
             assertThat(window.get(() -> NodeNames.of(now(window)).of(added))).isEqualTo("S4");
             assertThat(window.get(() -> now(window).hosts().getLast().state())).isEqualTo(ProcessState.RUNNING);
             window.picture("lab-sentinel-added-" + isSimulated);
+
+            // its connections end, and the next plan must not stumble over them
+            for (int answering : List.of(3, 4)) {
+                window.onFx(() -> new FaultItems(
+                                new LabControl(window.window().moment(), Runnable::run, (fault, reason) -> {}),
+                                Locale.ENGLISH)
+                        .ofNode(added)
+                        .getFirst()
+                        .fire());
+                await(
+                        window,
+                        "its menu has killed or booted it",
+                        () -> now(window).sentinels().answering().size() == answering);
+            }
 
             window.onFx(() -> window.window().selection().node().set(Optional.of(added)));
             window.press("wizard.remove-node");
@@ -148,9 +164,12 @@ class LabNodesWindowTest {
         window.press("wizard.add-node");
         window.awaitText("add-node-source", "Start a new Java node");
         window.click(kind);
-        window.onFx(() -> ((ComboBox<?>) window.find("#add-node-host").getFirst())
-                .getSelectionModel()
-                .selectLast());
+        // a Sentinel gets a new host by itself, because each host has one
+        if (!kind.endsWith("sentinel")) {
+            window.onFx(() -> ((ComboBox<?>) window.find("#add-node-host").getFirst())
+                    .getSelectionModel()
+                    .selectLast());
+        }
         window.picture("lab-new-host");
         window.click("wizard-next");
         await(window, "the host is there", () -> now(window).hosts().size() == 4);

@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
@@ -46,9 +47,18 @@ public final class FaultItems {
             case RUNNING -> List.of(new Fault.KillNode(node), new Fault.PauseNode(node));
             case PAUSED -> List.of(new Fault.ResumeNode(node), new Fault.KillNode(node));
             case KILLED -> List.of(new Fault.BootNode(node));
-            case UNKNOWN -> List.of();
+            case UNKNOWN -> ofSentinel(node);
         };
         return faults.stream().map(this::item).toList();
+    }
+
+    /** Of a Sentinel, a snapshot only tells whether it answers. */
+    private List<Fault> ofSentinel(NodeId node) {
+        return moment.snapshot().get().sentinels().all().stream()
+                .filter(one -> one.key().equals(node)
+                        && moment.deployment().get().flatMap(Deployment::lab).isPresent())
+                .<Fault>map(one -> one.answers() ? new Fault.KillNode(node) : new Fault.BootNode(node))
+                .toList();
     }
 
     private MenuItem item(Fault fault) {

@@ -58,8 +58,9 @@ public final class InspectorView extends ScrollPane {
         node.show(viewModel.node().get());
         slot.show(viewModel.slot().get());
         List<javafx.scene.Node> wanted = new ArrayList<>();
-        viewModel.node().get().ifPresent(any -> wanted.add(node));
+        // the slot first: below a node it would be out of sight
         viewModel.slot().get().ifPresent(any -> wanted.add(slot));
+        viewModel.node().get().ifPresent(any -> wanted.add(node));
         if (wanted.isEmpty()) {
             wanted.add(empty);
         }

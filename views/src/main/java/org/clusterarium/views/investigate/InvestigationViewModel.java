@@ -7,12 +7,14 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Asks all nodes the same every few seconds while its page is shown. */
+/** Asks all nodes the same every few seconds while its page is shown, and at once when an operation has ended. */
 public final class InvestigationViewModel {
     /** Wall time between an answer and the next question. */
     static final long REST_MICROS = 10_000_000;
@@ -23,6 +25,7 @@ public final class InvestigationViewModel {
     private final Subscription updates;
     private final Function<Investigator, Report> question;
     private long restMicros;
+    private Optional<String> lastEnded = Optional.empty();
 
     /**
      * What the page shows.
@@ -62,7 +65,16 @@ public final class InvestigationViewModel {
     /** Called once per frame while the page is shown, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
-        if (restMicros <= 0 && !state.get().isAsking()) {
+        Optional<String> ended = moment.operations()
+                .flatMap(Operations::current)
+                .map(OperationProgress::state)
+                .filter(operation -> !operation.isUnderWay())
+                .map(operation -> operation.operation().id());
+        boolean hasJustEnded = ended.isPresent() && !ended.equals(lastEnded);
+        lastEnded = ended;
+        if (hasJustEnded) {
+            ask(true);
+        } else if (restMicros <= 0 && !state.get().isAsking()) {
             ask(state.get().report().isEmpty());
         }
     }

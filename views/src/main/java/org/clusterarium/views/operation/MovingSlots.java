@@ -4,9 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation.OperationStep;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -21,25 +23,22 @@ public final class MovingSlots {
     private record Ends(NodeId source, NodeId target) {}
 
     /**
-     * The slots still to change hands, one move for each pair of nodes: those that the operation under way has not moved yet, and those that
-     * are open, by this program or another one.
+     * The slots that change hands now, one move for each pair of masters that answer. These are the slots that the working operation has not moved yet,
+     * and the open slots of a master that has just given others away. An open slot alone may be stuck.
      *
-     * @param operation that is under way; empty if none is, and for the past
+     * @param earlier the cluster a few seconds before
+     * @param operation that is shown; empty if none is, and for the past
      */
-    public static List<SlotMove> of(ClusterTopology topology, Optional<OperationSummary> operation) {
-        // the slots that a failed operation has left open do not move: findings tell of them
-        if (operation.filter(known -> known.phase() == OperationPhase.FAILED).isPresent()) {
-            return List.of();
-        }
+    public static List<SlotMove> of(
+            DeploymentSnapshot now, ClusterTopology earlier, Optional<OperationSummary> operation) {
         Map<Ends, SlotSet> left = new LinkedHashMap<>();
-        operation.filter(known -> !known.isOver()).ifPresent(known -> planned(topology, known, left));
-        for (ClusterNode node : topology.nodes()) {
-            for (OpenSlot open : node.openSlots()) {
-                boolean leaves = open.direction() == OpenSlot.Direction.MIGRATING;
-                Ends ends = leaves ? new Ends(node.id(), open.peer()) : new Ends(open.peer(), node.id());
-                left.merge(ends, SlotSet.ofSlots(List.of(open.slot())), SlotSet::plus);
-            }
+        OperationSummary own = operation.filter(known -> !known.isOver()).orElse(null);
+        if (own == null) {
+            opened(now.topology(), earlier, left);
+        } else if (!own.isStopped() && !own.hasFailed()) {
+            planned(now.topology(), own, left);
         }
+        left.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
         return left.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty()
                         && !entry.getKey().source().equals(entry.getKey().target()))
@@ -48,15 +47,31 @@ public final class MovingSlots {
                 .toList();
     }
 
+    private static void opened(ClusterTopology topology, ClusterTopology earlier, Map<Ends, SlotSet> left) {
+        for (ClusterNode node : topology.masters()) {
+            for (OpenSlot open : node.openSlots()) {
+                boolean leaves = open.direction() == OpenSlot.Direction.MIGRATING;
+                Ends ends = leaves ? new Ends(node.id(), open.peer()) : new Ends(open.peer(), node.id());
+                if (!earlier.slotsOf(ends.source())
+                        .and(topology.slotsOf(ends.target()))
+                        .isEmpty()) {
+                    left.merge(ends, SlotSet.ofSlots(List.of(open.slot())), SlotSet::plus);
+                }
+            }
+        }
+    }
+
     private static void planned(ClusterTopology topology, OperationSummary operation, Map<Ends, SlotSet> left) {
+        ClusterTopology before = operation.progress().state().operation().before();
+        // after a failover, the operation goes on with the new master
+        UnaryOperator<NodeId> master = node ->
+                Successor.of(node, before, topology).map(ClusterNode::id).orElse(node);
         for (OperationStep step : operation.progress().state().operation().steps()) {
             if (operation.progress().state().status(step.number()) != StepStatus.DONE) {
                 step.move().ifPresent(move -> {
                     // a step moves many slots: those that have arrived have their new owner already
-                    SlotSet owned =
-                            topology.node(move.source()).map(ClusterNode::slots).orElse(SlotSet.EMPTY);
-                    left.merge(
-                            new Ends(move.source(), move.target()), move.slots().and(owned), SlotSet::plus);
+                    Ends ends = new Ends(master.apply(move.source()), master.apply(move.target()));
+                    left.merge(ends, move.slots().and(topology.slotsOf(ends.source())), SlotSet::plus);
                 });
             }
         }

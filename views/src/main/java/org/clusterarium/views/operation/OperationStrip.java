@@ -33,6 +33,7 @@ public final class OperationStrip extends VBox {
     private final BooleanProperty folded = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper filling = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper operating = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper finished = new ReadOnlyBooleanWrapper();
     private final UnfinishedBar left;
     private final RunningView running;
     private final StagedView staged;
@@ -81,9 +82,9 @@ public final class OperationStrip extends VBox {
         return folded;
     }
 
-    /** Lets an operation that has ended well take no more than its title and its buttons. */
+    /** Folds an operation, unless a plan is staged. */
     public void makeRoom() {
-        if (model.staged().staged().get().isEmpty() && running.hasEndedWell()) {
+        if (operating.get()) {
             folded.set(true);
         }
     }
@@ -96,6 +97,11 @@ public final class OperationStrip extends VBox {
     /** Whether it shows an operation, under way or ended, and no plan. */
     public ReadOnlyBooleanProperty operating() {
         return operating.getReadOnlyProperty();
+    }
+
+    /** Whether it shows nothing but an operation that is over. */
+    public ReadOnlyBooleanProperty finished() {
+        return finished.getReadOnlyProperty();
     }
 
     /** Called once per frame. */
@@ -139,6 +145,12 @@ public final class OperationStrip extends VBox {
             getChildren().setAll(parts);
         }
         needed.set(!parts.isEmpty());
+        finished.set(parts.equals(List.of(running))
+                && model.running()
+                        .shown()
+                        .get()
+                        .filter(OperationSummary::isOver)
+                        .isPresent());
         operating.set(isRunning && !isNext);
         filling.set(isNext && !folded.get());
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -16,6 +17,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -123,12 +125,18 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
     public boolean canBeTakenBack() {
         return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)
                 && progress.state().operation().plan().kind() != PlanKind.CREATE
-                && !(phase() == OperationPhase.DONE
-                        && !progress.state()
-                                .operation()
-                                .plan()
-                                .leavingSentinels()
-                                .isEmpty());
+                && !(phase() == OperationPhase.DONE && isFinal(progress.state().operation()));
+    }
+
+    /** The preview of such a plan has said that it cannot be undone. */
+    private static boolean isFinal(Operation done) {
+        return !done.plan().leavingSentinels().isEmpty()
+                || !UndoPlanner.undo(done.plan(), done.before()).irreversible().isEmpty();
+    }
+
+    /** Whether a step has failed; others may still be coming to their safe points. */
+    boolean hasFailed() {
+        return phase() == OperationPhase.FAILED || phase() == OperationPhase.FAILING;
     }
 
     /** Whether it stands still and waits for a decision. */

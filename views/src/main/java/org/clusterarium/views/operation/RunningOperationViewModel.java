@@ -66,9 +66,10 @@ public final class RunningOperationViewModel {
     /** Whether the pace has an effect: it has none where no keys are moved, or where the servers move them by themselves. */
     public boolean hasPace() {
         return shown.get()
-                .filter(operation -> !operation.isOver())
+                .filter(operation -> !operation.isOver() && !operation.hasFailed())
                 .map(OperationSummary::progress)
                 .filter(progress -> progress.allSlots() > 0
+                        && !staged.isMovedByServers(progress.state().operation().plan())
                         && !progress.state().operation().id().equals(movedByServers))
                 .isPresent();
     }
@@ -121,8 +122,12 @@ public final class RunningOperationViewModel {
     private Optional<OperationProgress> current() {
         return moment.operations()
                 .flatMap(Operations::current)
-                .filter(progress ->
-                        !dismissed.contains(progress.state().operation().id()));
+                // one that could not be ended stays in sight
+                .filter(progress -> progress.state().phase() == OperationPhase.FAILED
+                        || !dismissed.contains(progress.state().operation().id()))
+                .map(progress -> moment.live().get() && progress.state().phase() == OperationPhase.FAILED
+                        ? progress.seenIn(moment.snapshot().get().topology())
+                        : progress);
     }
 
     public void pause() {
@@ -160,6 +165,14 @@ public final class RunningOperationViewModel {
                 dismiss();
             }
         });
+    }
+
+    /** Ends an operation that has failed, and shows it no longer. */
+    void end() {
+        shown.get()
+                .ifPresent(failed ->
+                        dismissed.add(failed.progress().state().operation().id()));
+        cancel();
     }
 
     /** Shows an operation that is over no longer. */

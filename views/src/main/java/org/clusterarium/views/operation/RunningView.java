@@ -70,7 +70,7 @@ final class RunningView extends VBox {
         subscription = Subscription.combine(
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
-                model.shown().map(any -> hasEndedWell()).subscribe(hasEnded -> arrange()),
+                model.shown().map(any -> List.of(hasEndedWell(), hasFailed())).subscribe(end -> arrange()),
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
@@ -82,16 +82,22 @@ final class RunningView extends VBox {
         }
     }
 
-    boolean hasEndedWell() {
+    private boolean hasEndedWell() {
         return model.shown()
                 .get()
                 .filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt())
                 .isPresent();
     }
 
+    private boolean hasFailed() {
+        return model.shown().get().filter(OperationSummary::hasFailed).isPresent();
+    }
+
     private void arrange() {
         getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
-        if (!isBrief && !(folded.get() && hasEndedWell())) {
+        if (!isBrief && folded.get() && hasFailed()) {
+            getChildren().addAll(notes, StripContext.filler());
+        } else if (!isBrief && !(folded.get() && hasEndedWell())) {
             getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);
         }
         getChildren().add(buttons);
@@ -171,11 +177,12 @@ final class RunningView extends VBox {
         shownButtons = wanted;
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
-        Button retry = context.button("running.retry", "mdi2r-refresh", model::resume, "accent");
+        Button retry = context.button("running.retry", "", model::resume, "accent");
         Button cancel = context.helped("running.cancel", "mdi2s-stop", model::cancel);
         Button back = context.helped("running.back", "mdi2u-undo-variant", model::takeBack);
         Button undo = context.helped("running.undo", "mdi2u-undo-variant", model::takeBack);
         Button close = context.button("running.close", "", model::dismiss);
+        Button end = context.helped("running.end", "", model::end);
         boolean hasWayBack = operation.canBeTakenBack();
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
@@ -185,7 +192,7 @@ final class RunningView extends VBox {
                             case READY, RUNNING, PAUSING -> List.of(pause, cancel);
                             case PAUSED -> List.of(resume, cancel);
                             case CANCELLING, FAILING -> List.of(cancel);
-                            case FAILED -> List.of(retry, hasWayBack ? back : cancel);
+                            case FAILED -> hasWayBack ? List.of(retry, back, end) : List.of(retry, end);
                             case INTERRUPTED -> List.of(resume, hasWayBack ? back : cancel);
                             case DONE, CANCELLED -> hasWayBack ? List.of(undo, close) : List.of(close);
                         });
@@ -214,8 +221,7 @@ final class RunningView extends VBox {
         List<Node> shown = notes.getChildren();
         shown.clear();
         if (!reason.isEmpty()) {
-            String failed = words.get("running.failed", reason);
-            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", failed, words.get("running.failed.help")));
+            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", words.get("running.failed", reason), ""));
         } else if (interrupted) {
             shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
         }

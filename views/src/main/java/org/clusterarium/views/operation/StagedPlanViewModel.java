@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -29,9 +31,12 @@ import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
@@ -60,6 +65,7 @@ public final class StagedPlanViewModel {
     private final Deque<Optional<Plan>> history = new ArrayDeque<>();
     private final List<PlanEdit> wishes = new ArrayList<>();
     private Optional<ClusterSurvey> survey = Optional.empty();
+    private Optional<Plan> movedByServers = Optional.empty();
     private boolean outdated;
     private final ReadOnlyBooleanWrapper lookingAtKeys = new ReadOnlyBooleanWrapper();
     private final AwaitedLook awaitedKeys;
@@ -226,15 +232,24 @@ public final class StagedPlanViewModel {
     }
 
     private void endNewcomers(Plan plan, Lab lab) {
-        for (Plan.PlannedNode node : plan.newcomers()) {
-            boolean isIdle = moment.snapshot().get().topology().node(node.id()).isEmpty()
-                    && lab.nodes().stream().anyMatch(own -> own.address().equals(node.address()));
-            if (isIdle) {
-                lab.removeNode(node.address());
-                history.clear();
-                undoable.set(false);
-            }
-        }
+        DeploymentSnapshot now = moment.snapshot().get();
+        Set<String> members = Stream.concat(
+                        now.topology().nodes().stream().map(ClusterNode::address),
+                        now.sentinels().all().stream()
+                                .filter(one -> !one.masters().isEmpty())
+                                .map(SentinelReports.SentinelReport::address))
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.toSet());
+        Stream<NodeAddress> servers = plan.newcomers().stream()
+                .filter(node -> lab.nodes().stream().anyMatch(own -> own.id().equals(node.id())))
+                .map(Plan.PlannedNode::address);
+        Stream.concat(servers, plan.joiningSentinels().stream())
+                .filter(node -> !members.contains(node.hostAndPort()))
+                .forEach(idle -> {
+                    lab.removeNode(idle);
+                    history.clear();
+                    undoable.set(false);
+                });
     }
 
     /** Takes the latest change of what is staged back. */
@@ -273,12 +288,22 @@ public final class StagedPlanViewModel {
 
     /** The plan was begun: nothing is staged any more, and the cluster will not be as it was. */
     void begun() {
+        movedByServers = staged.get()
+                .filter(one -> one.preview().risks().stream()
+                        .anyMatch(risk -> risk instanceof Risk.ByServers by
+                                && by.slots().equals(one.plan().movedSlots())))
+                .map(StagedPlan::plan);
         history.clear();
         undoable.set(false);
         survey = Optional.empty();
         problem.set(Optional.empty());
         stopLookingAtKeys();
         staged.set(Optional.empty());
+    }
+
+    /** Whether this plan was begun last, and its preview said that the servers move all its slots themselves. */
+    boolean isMovedByServers(Plan plan) {
+        return movedByServers.filter(plan::equals).isPresent();
     }
 
     private void forget() {

@@ -2,8 +2,10 @@ package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -179,11 +181,22 @@ final class HostFigures {
             zigzag(gap);
         }
         if (gap.width() >= Columns.GAP - 1) {
-            List<String> smaller =
-                    2 * right <= names.size() ? names.subList(0, right) : names.subList(right, names.size());
-            Fault fault = isCut ? new Fault.HealPartition() : new Fault.Partition(smaller);
-            add(isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT, names.get(right - 1), gap, Optional.of(fault));
+            add(
+                    isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT,
+                    names.get(right - 1),
+                    gap,
+                    Optional.of(turning(names, right, cut)));
         }
+    }
+
+    /** Cuts or connects one gap, and keeps the others. A lab has two sides only, so all hosts at the left change sides. */
+    static Fault turning(List<String> names, int right, Set<String> cut) {
+        Map<Boolean, List<String>> sides = names.stream()
+                .collect(Collectors.groupingBy(name -> cut.contains(name) != (names.indexOf(name) < right)));
+        return sides.size() < 2
+                ? new Fault.HealPartition()
+                : new Fault.Partition(
+                        sides.get(sides.get(true).size() <= sides.get(false).size()));
     }
 
     private void zigzag(Box gap) {

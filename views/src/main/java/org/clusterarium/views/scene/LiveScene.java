@@ -113,7 +113,7 @@ public final class LiveScene {
                                     .hostAt(actor.address())
                                     .map(Host::name)
                                     .orElse(actor.address().host()));
-            labels.addAll(nodes.captions(first, actor.note(), spot));
+            labels.addAll(nodes.captions(nodes.named(first, actor, spot), actor.note(), spot));
         });
     }
 

@@ -84,6 +84,13 @@ final class NodeFigures {
                 .findFirst();
     }
 
+    /** The words, after the name of the node if its shape is too small for that. */
+    Phrase named(Phrase phrase, Actor actor, Spot spot) {
+        return name(actor, spot).isPresent()
+                ? phrase
+                : Phrase.of(phrase.ink(), actor.mark() + " " + phrase.wordings().getFirst(), actor.mark());
+    }
+
     /** The two lines beside a node, as far as they fit. Where there is room for one, trouble goes first. */
     List<Figure.Words> captions(Phrase first, Phrase second, Spot spot) {
         Box room = spot.caption();

@@ -20,6 +20,9 @@ import org.clusterarium.views.topology.TopologyViewModel;
 
 /** The views that draw on canvases, once per frame. */
 final class CanvasViews {
+    /** Open slots count as moving for so long after the last one has arrived. */
+    private static final long RECENT_MICROS = 3_000_000;
+
     private final TopologyView topology;
 
     private final SlotMapView slotMap;
@@ -57,7 +60,10 @@ final class CanvasViews {
         if (snapshot != movesIn || !operation.equals(movedBy)) {
             movesIn = snapshot;
             movedBy = operation;
-            moves = MovingSlots.of(snapshot.topology(), operation);
+            DeploymentSnapshot earlier = moment.timeline()
+                    .map(past -> past.snapshotAt(snapshot.timeMicros() - RECENT_MICROS))
+                    .orElse(snapshot);
+            moves = MovingSlots.of(snapshot, earlier.topology(), operation);
         }
         return moves;
     }

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -81,17 +82,31 @@ final class DeploymentView extends StackPane {
         getChildren().setAll(room);
         subscriptions.add(navigation.follow(this::arrange));
         subscriptions.add(window.presenting().subscribe(this::arrange));
-        // the story of a failover needs the column more than a plan that is done
         subscriptions.add(window.health()
                 .standing()
                 .map(now -> now.map(known -> known.health().state()))
-                .subscribe(state -> state.filter(HealthState.OUTAGE::equals).ifPresent(any -> strip.makeRoom())));
+                .subscribe(this::tellStory));
         subscriptions.add(window.keySpace().state().subscribe(state -> {
             // files may be dropped onto any page
             if (state.isReading()) {
                 navigation.show("keyspace");
             }
         }));
+    }
+
+    /** The story of a failure needs the column more than the steps of a plan, or the details of a node. */
+    private void tellStory(Optional<HealthState> before, Optional<HealthState> now) {
+        boolean isOutage = now.equals(Optional.of(HealthState.OUTAGE));
+        boolean isNewRisk =
+                before.equals(Optional.of(HealthState.HEALTHY)) && now.equals(Optional.of(HealthState.AT_RISK));
+        if (isOutage) {
+            strip.makeRoom();
+        }
+        if ((isOutage || isNewRisk)
+                && before.isPresent()
+                && window.moment().live().get()) {
+            column.unselect();
+        }
     }
 
     private OperationStrip strip(Runnable operate) {

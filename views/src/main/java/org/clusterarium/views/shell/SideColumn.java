@@ -40,6 +40,9 @@ final class SideColumn extends VBox {
     private final VBox lessonColumn;
     private final Subscription updates;
 
+    /** An operation that has ended stays on this tab and beside the picture. Other tabs need their width. */
+    private Place finishedOn = Place.LIVE;
+
     /** @param lessonColumn holds the lesson while one is given */
     SideColumn(DeploymentPage.Context of, OperationStrip strip, VBox lessonColumn) {
         window = of.window();
@@ -74,6 +77,10 @@ final class SideColumn extends VBox {
                         window.lesson().isBeside(),
                         heightProperty(),
                         lessonColumn.heightProperty()))
+                .and(strip.finished().subscribe(isFinished -> {
+                    finishedOn = navigation.tab().get();
+                    arrange();
+                }))
                 .and(Changes.follow(this::foldSteps, strip.operating(), navigation.chaos()))
                 .and(strip.folded().subscribe((before, isFolded) -> {
                     if (!isFolded && isCrowded()) {
@@ -118,7 +125,8 @@ final class SideColumn extends VBox {
     }
 
     private void placeStrip(VBox holder, boolean isWhole) {
-        boolean isNeeded = strip.needed().get();
+        Place tab = navigation.tab().get();
+        boolean isNeeded = strip.needed().get() && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);
         if (strip.getParent() instanceof VBox before && (before != holder || !isNeeded)) {
             before.getChildren().remove(strip);
         }
@@ -129,7 +137,8 @@ final class SideColumn extends VBox {
         strip.setMaxHeight(isWhole ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
     }
 
-    private void unselect() {
+    /** Takes the details away, which cover the story. */
+    void unselect() {
         window.selection().node().set(Optional.empty());
         window.selection().host().set(Optional.empty());
         window.selection().slot().set(SelectionViewModel.NO_SLOT);

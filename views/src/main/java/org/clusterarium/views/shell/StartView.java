@@ -31,6 +31,8 @@ final class StartView extends HBox {
         picture = new StartPicture(window, messages);
         picture.setPrefWidth(0);
         HBox.setHgrow(picture, Priority.ALWAYS);
+        // wrapped texts would ask for more, and the page would cover the top bar
+        setMinHeight(0);
         getStyleClass().add("start-view");
         getChildren().setAll(card, picture);
         // the application offers its ways one after the other while it starts

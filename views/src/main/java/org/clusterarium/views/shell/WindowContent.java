@@ -140,6 +140,8 @@ final class WindowContent extends StackPane {
 
     private VBox top() {
         VBox top = new VBox(topBar, emptyNodes, password);
+        // a page that is too high must not take its clicks
+        top.setViewOrder(-1);
         if (Keys.isMac()) {
             top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
         }

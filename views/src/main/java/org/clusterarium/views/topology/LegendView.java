@@ -15,7 +15,7 @@ import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.words.Messages;
 
-/** The legend of the messages, which is also their filter: one toggle for each kind. It opens over the picture. */
+/** The legend of the messages, which is also their filter: one toggle for each kind. It opens beside the picture. */
 final class LegendView extends VBox {
     private static final long RATE_STEP_MICROS = 1_000_000;
 
@@ -30,6 +30,7 @@ final class LegendView extends VBox {
         this.messages = messages;
         getStyleClass().add("legend");
         setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+        setMinWidth(USE_PREF_SIZE);
         for (MessageKind kind : MessageKind.values()) {
             ToggleButton toggle = toggle(kind);
             toggles.put(kind, toggle);

@@ -5,15 +5,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.geometry.Point2D;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseDragEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -68,15 +70,23 @@ public final class TopologyView extends VBox implements FrameView {
         opener.selectedProperty().subscribe(isOpen -> Parts.show(legend, isOpen));
         header = new PictureHeader(viewModel, messages, opener);
         empty = Parts.label(messages.get("empty"), "muted");
-        stage = new StackPane(canvas, switches, empty, legend);
+        stage = new StackPane(canvas, switches, empty);
         stage.setMinSize(0, 0);
-        StackPane.setAlignment(legend, Pos.TOP_RIGHT);
-        VBox.setVgrow(stage, Priority.ALWAYS);
+        HBox.setHgrow(stage, Priority.ALWAYS);
+        HBox row = new HBox(stage, legend);
+        row.setMinSize(0, 0);
+        VBox.setVgrow(row, Priority.ALWAYS);
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE && opener.isSelected()) {
+                opener.setSelected(false);
+                event.consume();
+            }
+        });
         setId("picture");
         getStyleClass().addAll("panel", "picture");
         backdrop.getStyleClass().add("panel");
         backdrop.setManaged(false);
-        getChildren().setAll(backdrop, header, stage);
+        getChildren().setAll(backdrop, header, row);
         Parts.style(this, TopologyView.class, "Topology.css");
         setMinSize(200, 120);
     }

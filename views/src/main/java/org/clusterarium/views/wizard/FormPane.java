@@ -1,5 +1,6 @@
 package org.clusterarium.views.wizard;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,10 @@ public final class FormPane extends VBox {
     private final OptionWords words;
     private final Map<String, Label> problems = new LinkedHashMap<>();
     private final Map<String, Node> controls = new LinkedHashMap<>();
+
+    /** The garbage collector would take these bindings, and their fields would then stay as they are. */
+    private final List<ObservableValue<Boolean>> conditions = new ArrayList<>();
+
     private int problemsAtEnd;
 
     public FormPane(WizardRequest request) {
@@ -163,8 +168,13 @@ public final class FormPane extends VBox {
     /** A sentence that is there only while a condition holds. */
     public Label sentence(String key, ObservableValue<Boolean> condition) {
         Label sentence = sentence(key);
-        condition.subscribe(holds -> Parts.show(sentence, holds));
+        showWhile(sentence, condition);
         return sentence;
+    }
+
+    private void showWhile(Node part, ObservableValue<Boolean> condition) {
+        conditions.add(condition);
+        conditions.getLast().subscribe(holds -> Parts.show(part, holds));
     }
 
     /** Things to tick, one below the other; ids end in the given word. */
@@ -195,8 +205,7 @@ public final class FormPane extends VBox {
     public void whenever(String name, ObservableValue<Boolean> condition) {
         Node control = controls.get(name);
         if (control != null && control.getParent() != null) {
-            Node field = control.getParent();
-            condition.subscribe(holds -> Parts.show(field, holds));
+            showWhile(control.getParent(), condition);
         }
     }
 
@@ -214,7 +223,7 @@ public final class FormPane extends VBox {
     /** Gives the first field that can take it the focus. */
     void focusFirst() {
         controls.values().stream()
-                .filter(control -> control.isVisible() && !control.isDisabled())
+                .filter(control -> control.getParent().isVisible() && !control.isDisabled())
                 .map(control -> control.isFocusTraversable() ? control : firstInside(control))
                 .filter(Node::isFocusTraversable)
                 .findFirst()

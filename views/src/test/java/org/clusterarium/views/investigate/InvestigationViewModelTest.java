@@ -11,6 +11,12 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.Table;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -82,6 +88,21 @@ class InvestigationViewModelTest {
         connect();
         assertThat(page.state().get().report()).isEmpty();
         page.pulse(FRAME);
+        assertThat(answer()).isEqualTo("Answer 2");
+    }
+
+    @Test
+    void nodesAreAskedOnceMoreWhenAnOperationHasEnded() {
+        connect();
+        DeploymentIdentity now = DeploymentIdentity.of(moment.snapshot().get().topology());
+        List<PlanStep> steps = List.of(new PlanStep.Shutdown(SampleDeployment.HOST01_6382));
+        servers.start(new Plan(PlanKind.REMOVE_NODE, now, List.of(), steps), OperationPace.FULL);
+        page.pulse(FRAME);
+
+        servers.finishSteps(1);
+        page.pulse(FRAME);
+        page.pulse(FRAME);
+
         assertThat(answer()).isEqualTo("Answer 2");
     }
 }

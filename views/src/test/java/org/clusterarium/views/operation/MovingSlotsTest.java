@@ -6,6 +6,7 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
@@ -15,6 +16,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -33,7 +35,10 @@ class MovingSlotsTest {
 
     private List<SlotMove> moves(ClusterTopology topology) {
         operations.running().pulse(0);
-        return MovingSlots.of(topology, operations.running().shown().get());
+        return MovingSlots.of(
+                moment.snapshot().get().with(topology),
+                topology,
+                operations.running().shown().get());
     }
 
     @Test
@@ -58,7 +63,7 @@ class MovingSlotsTest {
     }
 
     @Test
-    void slotsThatSomebodyOpenedAreOnTheirWayOnceThoughBothEndsTell() {
+    void openSlotsAreOnTheirWayOnlyWhileOthersArrive() {
         ClusterTopology topology = moment.snapshot().get().topology();
         topology = changed(
                 topology,
@@ -73,7 +78,28 @@ class MovingSlotsTest {
                 SlotSet.EMPTY,
                 List.of(new OpenSlot(7, OpenSlot.Direction.IMPORTING, HOST01_6381)));
 
-        assertThat(MovingSlots.of(topology, Optional.empty())).containsExactly(move(7, 8));
+        DeploymentSnapshot now = moment.snapshot().get().with(topology);
+        assertThat(MovingSlots.of(now, topology, Optional.empty())).as("stuck").isEmpty();
+        ClusterTopology earlier = topology.with(topology.nodes().stream()
+                .map(node -> node.id().equals(HOST01_6381) ? node.withSlots(SlotSet.ALL) : node)
+                .toList());
+        assertThat(MovingSlots.of(now, earlier, Optional.empty())).containsExactly(move(7, 8));
+    }
+
+    @Test
+    void noKeysFlowToADeadTargetAndThenTheyFlowToItsSuccessor() {
+        SlotSet slots = SlotSet.of(new SlotRange(0, 299));
+        operations.staged().stageSlots(slots, SampleDeployment.HOST02_6381);
+        operations.apply();
+        operations.running().pulse(0);
+        Optional<OperationSummary> running = operations.running().shown().get();
+        Timeline past = new SampleDeployment(SampleDeployment.END).timeline();
+
+        DeploymentSnapshot dead = past.snapshotAt(SampleDeployment.FAIL);
+        assertThat(MovingSlots.of(dead, dead.topology(), running)).isEmpty();
+        DeploymentSnapshot replaced = past.snapshotAt(SampleDeployment.BOOT - 1);
+        assertThat(MovingSlots.of(replaced, replaced.topology(), running))
+                .containsExactly(new SlotMove(HOST01_6381, SampleDeployment.HOST01_6382, slots));
     }
 
     private static SlotMove move(int first, int last) {

@@ -109,7 +109,9 @@ class RunningOperationViewModelTest {
 
         assertThat(running.underWay()).isEmpty();
         assertThat(MovingSlots.of(
-                        moment.snapshot().get().topology(), running.shown().get()))
+                        moment.snapshot().get(),
+                        ClusterTopology.EMPTY,
+                        running.shown().get()))
                 .isEmpty();
         assertThat(new WizardGate(moment, Locale.ENGLISH).obstacle(WizardKind.RESHARD))
                 .isEmpty();
@@ -212,5 +214,43 @@ class RunningOperationViewModelTest {
                 port.started().getFirst(),
                 java.util.List.of(new PlanStep.MoveSlots(new SlotMove(HOST01_6381, HOST02_6381, slots))));
         port.showing(SampleOperations.survey(before, after));
+    }
+
+    @Test
+    void aFailedOperationHasNoPaceAndCanBeClosed() {
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        assertThat(running.hasPace()).isFalse();
+
+        running.end();
+        assertThat(port.asked()).contains("cancel");
+        happens(new OperationEvent.Cancel());
+        assertThat(running.shown().get()).isEmpty();
+    }
+
+    @Test
+    void slotsThatArriveAfterTheirStepHasFailedAreCounted() {
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "timeout")));
+        ClusterTopology later = Projection.after(
+                moment.snapshot().get().topology(),
+                port.started().getFirst(),
+                List.of(new PlanStep.MoveSlots(
+                        new SlotMove(HOST01_6381, HOST02_6381, SlotSet.of(new SlotRange(0, 85))))));
+
+        assertThat(shown().progress().doneSlots()).isZero();
+        assertThat(shown().progress().seenIn(later).doneSlots()).isEqualTo(86);
+    }
+
+    @Test
+    void whatCannotBeUndoneOffersNoUndo() {
+        DeploymentIdentity cluster =
+                DeploymentIdentity.of(moment.snapshot().get().topology());
+        port.start(
+                new Plan(PlanKind.REMOVE_NODE, cluster, List.of(), List.of(new PlanStep.Shutdown(HOST03_6381))),
+                OperationPace.FULL);
+        port.finishSteps(1);
+        running.refresh();
+
+        assertThat(shown().phase()).isEqualTo(OperationPhase.DONE);
+        assertThat(shown().canBeTakenBack()).isFalse();
     }
 }

@@ -14,6 +14,8 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
@@ -24,6 +26,10 @@ import org.clusterarium.model.lesson.FaultLines;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
@@ -32,6 +38,7 @@ import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.SampleSimulation;
 import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.chaos.LabControl;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.theme.Theme;
@@ -318,5 +325,59 @@ class LiveTabTest {
                 .containsAll(FaultLines.usual("host02", true).stream()
                         .filter(fault -> fault.isPossibleIn(lab.kind()))
                         .toList());
+    }
+
+    @Test
+    void aFinishedPlanLeavesOtherTabsTheirWidth() {
+        open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
+        act(() -> window.operations().apply());
+        act(() -> port.finishSteps(2));
+        assertThat(isShown("#operation-close")).isTrue();
+
+        press("#tab-configuration");
+        assertThat(isShown("#side-column")).isFalse();
+        press("#tab-live");
+        assertThat(isShown("#operation-close")).isTrue();
+    }
+
+    @Test
+    void aFailedPlanCanBeClosedAndFoldedToItsReason() {
+        open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
+        act(() -> window.operations().apply());
+        act(() -> port.happens(
+                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))));
+        FxStage.picture(stage, "live-failed");
+
+        assertThat(place("#operation-strip").getHeight()).isLessThan(160);
+        assertThat(place("#operation-strip").contains(place("#operation-end"))).isTrue();
+    }
+
+    @Test
+    void theLegendCoversNothingAndEscClosesIt() {
+        openLab(1280, 720);
+        press("#picture-legend");
+        assertThat(place(".legend").getMinX())
+                .isGreaterThanOrEqualTo(place("#picture .canvas-view").getMaxX());
+
+        act(() -> view.lookup("#picture-legend")
+                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        assertThat(isShown(".legend")).isFalse();
+    }
+
+    @Test
+    void aQuestionOfTheConsoleStaysInItsDrawer() {
+        open(1280, 720, Locale.ENGLISH, new SampleRemote(ConnectionLabel.NONE).offering(port));
+        press("#console-toggle");
+        act(() -> {
+            Parts.show(view.lookup(".console-waiting"), true);
+            ((Labeled) view.lookup(".console-waiting .label"))
+                    .setText("This command changes something. Send it to all nodes of the deployment?");
+        });
+        FxStage.picture(stage, "live-console");
+
+        assertThat(place(".drawer").contains(place("#console-line"))).isTrue();
+        assertThat(place(".drawer").contains(place(".drawer #page-answer"))).isTrue();
     }
 }

@@ -8,8 +8,12 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 import org.clusterarium.views.FxStage;
+import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.theme.Theme;
+import org.clusterarium.views.wizard.addnode.AddNodeViewModel;
 import org.clusterarium.views.wizard.catalog.WizardForms;
+import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
 import org.junit.jupiter.api.Test;
 
@@ -37,5 +41,33 @@ class FormPaneTest {
 
     private static double top(Node node) {
         return node.localToScene(node.getBoundsInLocal()).getMinY();
+    }
+
+    @Test
+    void aHiddenFieldDoesNotTakeTheFocus() {
+        FormPane form = FxStage.onFx(() -> WizardForms.of(new AddNodeViewModel(Optional.empty(), Locale.ENGLISH), 0));
+        FxStage.show(new StackPane(form), Theme.DARK, 400, 600);
+        FxStage.onFx(() -> {
+            form.requestFocus();
+            form.focusFirst();
+            assertThat(form.getScene().getFocusOwner().getId()).isEqualTo("add-node-address");
+        });
+    }
+
+    @Test
+    void takeoverIsOfferedForADeadMasterAlsoAfterAGarbageCollection() {
+        WizardBench bench = new WizardBench();
+        bench.operations()
+                .showing(SampleOperations.survey(new SampleDeployment(SampleDeployment.END)
+                        .timeline()
+                        .snapshotAt(SampleDeployment.PROMOTION - 1)));
+        FailoverViewModel request = new FailoverViewModel(Optional.of(SampleDeployment.HOST02_6381), Locale.ENGLISH);
+        FormPane form = FxStage.onFx(() -> WizardForms.of(request, 0));
+        System.gc();
+        FxStage.onFx(() -> {
+            bench.open(request);
+            assertThat(form.lookup("#failover-takeover").getParent().isVisible())
+                    .isTrue();
+        });
     }
 }

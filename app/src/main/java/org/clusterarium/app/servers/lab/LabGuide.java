@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterarium.app.servers.watch.SessionAccess;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
@@ -15,6 +16,8 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -26,13 +29,15 @@ import org.clusterarium.model.topology.SentinelReports;
  * @param folder ends with the lab
  * @param look polls now
  * @param watching what its Sentinels say; nothing in a cluster
+ * @param shown the latest snapshot. Outside a cluster only that tells members from servers that have joined nothing
  */
 record LabGuide(
         Lab lab,
         Supplier<List<LabNode>> sentinelProcesses,
         Path folder,
         Runnable look,
-        Supplier<SentinelReports> watching)
+        Supplier<SentinelReports> watching,
+        Supplier<DeploymentSnapshot> shown)
         implements SessionAccess.Guide {
     @Override
     public SentinelReports sentinels() {
@@ -41,8 +46,11 @@ record LabGuide(
 
     @Override
     public List<NodeAddress> nodes() {
+        ClusterTopology members = shown.get().topology();
         return lab.nodes().stream()
                 .filter(node -> node.state() == ProcessState.RUNNING)
+                .filter(node ->
+                        members.has(Capability.BUS) || members.node(node.id()).isPresent())
                 .map(LabNode::address)
                 .toList();
     }

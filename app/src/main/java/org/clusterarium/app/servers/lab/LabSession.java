@@ -104,7 +104,7 @@ public final class LabSession implements AutoCloseable {
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
                 secrets,
-                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched),
+                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched, cluster::latest),
                 lab::nowMicros)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));

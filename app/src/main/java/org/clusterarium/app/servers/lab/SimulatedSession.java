@@ -183,7 +183,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 new SimulatedGateway(lab.gateway(), lab.onlooker()),
                 SecretSupplier.NONE,
                 new LabGuide(
-                        lab, List::of, folder, lab::refresh, () -> lab.latest().sentinels()),
+                        lab, List::of, folder, lab::refresh, () -> lab.latest().sentinels(), lab::latest),
                 lab::nowMicros));
         SlotRounds slots = new SlotRounds(
                 lab.onlooker(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);

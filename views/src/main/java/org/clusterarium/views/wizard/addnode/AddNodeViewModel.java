@@ -23,6 +23,7 @@ import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.wizard.AddressWords;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.WizardDraft;
@@ -77,6 +78,7 @@ public final class AddNodeViewModel extends WizardRequest {
         watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
         remember(role, Role::valueOf);
+        kind.subscribe((before, after) -> lab.ifPresent(this::offer));
     }
 
     private void forgetNode() {
@@ -102,8 +104,18 @@ public final class AddNodeViewModel extends WizardRequest {
         host.set(wantedHost
                 .map(name -> name.equals(NEW_HOST) ? known.next() : name)
                 .filter(hosts.get()::contains)
-                .orElse(hosts.get().getFirst()));
+                .orElse(
+                        kind.get() == Kind.SENTINEL
+                                ? known.without(sentinels())
+                                : hosts.get().getFirst()));
         source.set(Source.JAVA_NODE);
+    }
+
+    private List<NodeAddress> sentinels() {
+        return subject().stream()
+                .flatMap(looked -> looked.picture().watching().reports().all().stream())
+                .map(SentinelReports.SentinelReport::address)
+                .toList();
     }
 
     @Override

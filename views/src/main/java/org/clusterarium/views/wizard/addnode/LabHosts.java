@@ -48,6 +48,15 @@ final class LabHosts {
         return status.state() == ProcessState.RUNNING || (status.state() == ProcessState.UNKNOWN && isEmpty);
     }
 
+    /** A running host that has none of these Sentinels, or else the new one. Two on one host would fail together. */
+    String without(List<NodeAddress> sentinels) {
+        return hosts.stream()
+                .filter(host -> canStartNodes(host) && sentinels.stream().noneMatch(host::has))
+                .map(host -> host.host().name())
+                .findFirst()
+                .orElseGet(this::next);
+    }
+
     /** The name of the new host. */
     String next() {
         return Lab.nextHost(hosts.stream().map(HostStatus::host).toList());

@@ -178,7 +178,8 @@ public final class WizardForms {
         form.node("master", request.master());
         form.node("replica", request.replica(), node -> words.lag(node) + " · " + node.host() + " · " + node.address());
         BooleanExpression dead = request.masterDown();
-        form.sentence("explain.orderly", dead.map(isDead -> !isDead));
+        form.sentence("explain.orderly", dead.or(request.masterSilent()).not());
+        form.sentence("explain.silent", dead.not().and(request.masterSilent()));
         form.sentence("explain.force", dead.and(request.voted()));
         form.sentence("explain.alone", dead.and(request.voted().not()));
         form.check("takeover", request.takeover());

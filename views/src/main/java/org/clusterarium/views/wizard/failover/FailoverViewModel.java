@@ -32,6 +32,7 @@ public final class FailoverViewModel extends WizardRequest {
     private final NodeChoice replica;
     private final BooleanProperty takeover = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper masterDown = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper masterSilent = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper voted = new ReadOnlyBooleanWrapper(true);
 
     /** @param wanted the master that the person pointed at, or one of its replicas */
@@ -82,7 +83,10 @@ public final class FailoverViewModel extends WizardRequest {
     /** The one that lost least comes first. */
     private void offerReplicas(WizardSubject looked) {
         Optional<NodeId> of = master.chosen().map(NodeOption::id);
-        masterDown.set(master.chosen().filter(node -> !node.usable()).isPresent());
+        ClusterPicture picture = looked.picture();
+        masterDown.set(
+                of.flatMap(picture.topology()::node).filter(picture::isDown).isPresent());
+        masterSilent.set(of.filter(id -> !picture.facts().containsKey(id)).isPresent());
         List<NodeOption> replicas = looked
                 .nodes(node -> of.isPresent() && node.masterId().equals(of))
                 .stream()
@@ -126,6 +130,11 @@ public final class FailoverViewModel extends WizardRequest {
     /** Whether other masters vote if this one is dead: those of a cluster do. */
     public ReadOnlyBooleanProperty voted() {
         return voted.getReadOnlyProperty();
+    }
+
+    /** Whether the master did not answer. It need not be held for dead yet. */
+    public ReadOnlyBooleanProperty masterSilent() {
+        return masterSilent.getReadOnlyProperty();
     }
 
     /** Whether the master is held for dead. */

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.IntegerProperty;
+import javafx.geometry.HPos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.SpinnerValueFactory;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -23,13 +25,14 @@ import org.clusterarium.views.words.Messages;
 
 /** The dialog in which a lab is chosen, over the window. Esc closes it, Enter starts the lab. */
 public final class NewLabView extends StackPane {
-    private static final int MOST_HOSTS = 20;
-    private static final int MOST_MASTERS = 30;
+    private static final int MOST_HOSTS = 100;
+    private static final int MOST_MASTERS = 100;
     private static final int MOST_REPLICAS = 5;
     private static final int MOST_SENTINELS = 21;
     private static final int LEAST_MILLIS = 500;
     private static final int MOST_MILLIS = 60_000;
     private static final int HIGHEST_SEED = 9_999;
+    private static final int DIGITS = 5;
 
     private final NewLabViewModel viewModel;
     private final Messages texts;
@@ -43,7 +46,13 @@ public final class NewLabView extends StackPane {
         Label title = Parts.label(texts.get("title"), "dialog-title");
         Dialogs.announce(this, title);
         Label hint = Parts.paragraph("");
-        hint.textProperty().bind(Bindings.createStringBinding(this::hint, viewModel.kind(), viewModel.simulated()));
+        hint.textProperty()
+                .bind(Bindings.createStringBinding(
+                        this::hint,
+                        viewModel.kind(),
+                        viewModel.simulated(),
+                        viewModel.masters(),
+                        viewModel.replicas()));
         form = new DialogForm("new-lab", texts::get);
         Node kind = form.choice("kind", NewLab.Kind.values(), viewModel.kind()).getLabelFor();
         fill();
@@ -73,6 +82,9 @@ public final class NewLabView extends StackPane {
     }
 
     private String hint() {
+        if (viewModel.nodes() > NewLab.MAX_NODES) {
+            return texts.get("hint.tooMany", viewModel.nodes(), NewLab.MAX_NODES);
+        }
         return texts.get(
                 viewModel.simulated().get()
                         ? "hint.simulated"
@@ -82,14 +94,12 @@ public final class NewLabView extends StackPane {
     private void fill() {
         number("hosts", viewModel.hosts(), 1, MOST_HOSTS);
         Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MOST_MASTERS);
-        subscriptions.add(viewModel
-                .fewestMasters()
-                .subscribe(fewest -> ((SpinnerValueFactory.IntegerSpinnerValueFactory) masters.getValueFactory())
-                        .setMin(fewest.intValue())));
+        range(masters).minProperty().bind(viewModel.fewestMasters());
         number("replicas", viewModel.replicas(), 0, MOST_REPLICAS);
         Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MOST_SENTINELS);
+        range(sentinels).minProperty().bind(viewModel.fewestSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));
-        form.field("timeout", spinner(viewModel.timeoutMillis(), LEAST_MILLIS, MOST_MILLIS, LEAST_MILLIS))
+        field("timeout", spinner(viewModel.timeoutMillis(), LEAST_MILLIS, MOST_MILLIS, LEAST_MILLIS))
                 .textProperty()
                 .bind(viewModel
                         .kind()
@@ -105,8 +115,27 @@ public final class NewLabView extends StackPane {
 
     private Spinner<Integer> number(String name, IntegerProperty value, int least, int most) {
         Spinner<Integer> spinner = spinner(value, least, most, 1);
-        form.field(name, spinner);
+        field(name, spinner);
         return spinner;
+    }
+
+    /** A spinner cuts other numbers without a word, so its range stands beside it. */
+    private Label field(String name, Spinner<Integer> spinner) {
+        Label label = form.field(name, spinner);
+        spinner.getEditor().setPrefColumnCount(DIGITS);
+        Label range = Parts.fixedLabel("", "muted", "small");
+        range.textProperty()
+                .bind(range(spinner)
+                        .minProperty()
+                        .map(least -> least + "–" + range(spinner).getMax()));
+        range.visibleProperty().bind(spinner.disabledProperty().not());
+        GridPane.setHalignment(range, HPos.RIGHT);
+        form.add(range, 1, GridPane.getRowIndex(spinner));
+        return label;
+    }
+
+    private static SpinnerValueFactory.IntegerSpinnerValueFactory range(Spinner<Integer> spinner) {
+        return (SpinnerValueFactory.IntegerSpinnerValueFactory) spinner.getValueFactory();
     }
 
     private Spinner<Integer> spinner(IntegerProperty value, int least, int most, int step) {

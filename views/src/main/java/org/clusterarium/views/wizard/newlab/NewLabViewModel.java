@@ -21,6 +21,7 @@ public final class NewLabViewModel {
     private final BooleanProperty simulated = new SimpleBooleanProperty();
     private final IntegerProperty hosts = new SimpleIntegerProperty();
     private final ReadOnlyIntegerWrapper fewestMasters = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyIntegerWrapper fewestSentinels = new ReadOnlyIntegerWrapper();
     private final IntegerProperty masters = new SimpleIntegerProperty();
     private final IntegerProperty replicas = new SimpleIntegerProperty();
     private final IntegerProperty sentinels = new SimpleIntegerProperty();
@@ -33,6 +34,7 @@ public final class NewLabViewModel {
         kind.subscribe(chosen -> {
             // first, or a field would not take a smaller number
             fewestMasters.set(chosen == NewLab.Kind.SENTINELS ? 1 : 3);
+            fewestSentinels.set(chosen == NewLab.Kind.SENTINELS ? 1 : 0);
             fill(chosen.usual());
         });
     }
@@ -54,8 +56,16 @@ public final class NewLabViewModel {
         open.set(false);
     }
 
-    /** Starts the lab and closes the dialog. */
+    /** Masters and replicas together. */
+    int nodes() {
+        return masters.get() * (replicas.get() + 1);
+    }
+
+    /** Starts the lab and closes the dialog, unless it has too many nodes. */
     public void start() {
+        if (nodes() > NewLab.MAX_NODES) {
+            return;
+        }
         open.set(false);
         start.accept(new NewLab(
                 kind.get(),
@@ -71,6 +81,10 @@ public final class NewLabViewModel {
     /** The fewest masters: with fewer than three, no election is possible. */
     ReadOnlyIntegerProperty fewestMasters() {
         return fewestMasters.getReadOnlyProperty();
+    }
+
+    ReadOnlyIntegerProperty fewestSentinels() {
+        return fewestSentinels.getReadOnlyProperty();
     }
 
     public ReadOnlyBooleanProperty isOpen() {

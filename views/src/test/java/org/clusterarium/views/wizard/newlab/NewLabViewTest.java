@@ -43,6 +43,7 @@ class NewLabViewTest {
             lab.simulated().set(true);
         });
         FxStage.settle(stage, () -> {});
+        FxStage.picture(stage, "new-lab");
         Spinner<?> seed = (Spinner<?>) FxStage.onFx(() -> view.lookup("#new-lab-seed"));
         FxStage.onFx(seed::requestFocus);
         FxStage.settle(stage, () -> {});
@@ -58,5 +59,22 @@ class NewLabViewTest {
         return FxStage.onFx(() -> view.lookupAll(".dialog-label").stream()
                 .map(label -> ((Label) label).getText())
                 .toList());
+    }
+
+    @Test
+    void theFieldsTakeTheLargestLabAndNoGroupWithoutSentinels() {
+        FxStage.onFx(() -> {
+            lab.open();
+            lab.masters().set(100);
+            assertThat(lab.nodes()).isEqualTo(NewLab.MAX_NODES);
+            lab.replicas().set(2);
+            lab.start();
+            assertThat(lab.isOpen().get()).as("too many nodes").isTrue();
+
+            lab.kind().set(NewLab.Kind.SENTINELS);
+            assertThat(view.lookupAll(".muted"))
+                    .extracting(range -> ((Label) range).getText())
+                    .contains("1–100", "1–21");
+        });
     }
 }
