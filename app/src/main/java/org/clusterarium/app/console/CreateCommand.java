@@ -7,7 +7,7 @@ import java.util.Set;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.servers.survey.JoinCandidates;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.CreatePlanner;

@@ -8,7 +8,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.Operation.OperationStep;

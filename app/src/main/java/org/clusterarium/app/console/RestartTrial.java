@@ -17,7 +17,7 @@ import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationRunner;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.SnapshotObservation;

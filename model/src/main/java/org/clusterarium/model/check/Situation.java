@@ -19,9 +19,18 @@ public sealed interface Situation {
      * Two masters claim the same slots.
      *
      * @param older will lose them, because its epoch is lower
-     * @param bothWrite whether both may take writes (one that has just started does not yet); otherwise the older one has noticed that it reaches no majority
      */
-    record Split(NodeId older, NodeId newer, SlotSet slots, boolean bothWrite) implements Situation {}
+    record Split(NodeId older, NodeId newer, SlotSet slots, Writes writes) implements Situation {
+        /** What is known about the writes that the older master gets. */
+        public enum Writes {
+            /** It accepts them. */
+            ACCEPTED,
+            /** It has noticed that it reaches no majority, and refuses them. */
+            REFUSED,
+            /** Some node refuses commands, as a master does for two seconds after its start. */
+            UNKNOWN
+        }
+    }
 
     /** Too few masters live to agree on anything. */
     record NoMajority(Voters voters) implements Situation {}

@@ -1,5 +1,6 @@
 package org.clusterarium.model.check;
 
+import org.clusterarium.model.check.Situation.Split.Writes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,7 +81,8 @@ final class SituationReader {
         List<NodeId> byEpoch = List.copyOf(rivals.slots().keySet());
         NodeId older = byEpoch.getFirst();
         boolean isCutOff = topology.node(older).filter(shown::isCutOff).isPresent();
-        return new Situation.Split(older, byEpoch.getLast(), rivals.disputed(), !isCutOff);
+        Writes writes = isCutOff ? Writes.REFUSED : shown.health().ok() ? Writes.ACCEPTED : Writes.UNKNOWN;
+        return new Situation.Split(older, byEpoch.getLast(), rivals.disputed(), writes);
     }
 
     /** A failover that is under way is told before what cannot be repaired. */

@@ -27,6 +27,6 @@ public enum WriteObstacle {
     /** The server has keys, and the first rewrite after {@code appendonly yes} has not begun. Writes go on, but there is no file. */
     AOF_MISSING;
 
-    /** Those that stop writes whatever the other settings of the server are. */
+    /** The obstacles that stop writes with any settings of the server. */
     public static final List<WriteObstacle> PROVEN = List.of(APPEND_ONLY_FILE, REPLICAS, MEMORY, PAUSED, LOADING);
 }

@@ -20,7 +20,6 @@ import org.clusterarium.simulator.scenario.RedisCores;
 import org.clusterarium.simulator.scenario.SimulatedCluster;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
-import org.clusterarium.views.doctor.DoctorReport.Condition;
 
 /** What the processes of a simulation are, and how they find each other. */
 interface VirtualSetup {

@@ -3,6 +3,8 @@ package org.clusterarium.simulator.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import org.clusterarium.model.watch.KeyFollower;
+import org.clusterarium.model.trace.RecordedTimeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,9 @@ class ScenarioRunTest {
         Notes seen = new Notes();
         watched.simulation().observe(seen);
         VirtualGateway onlooker = VirtualGateway.onlooker(watched.simulation(), LabClock.STANDING, 99);
-        VirtualWatch watch = new VirtualWatch(watched, onlooker, new org.clusterarium.model.trace.RecordedTimeline());
+        RecordedTimeline timeline = new RecordedTimeline();
+        KeyFollower follower = new KeyFollower(timeline, watched.simulation()::nowMicros, watched.operator(), onlooker);
+        VirtualWatch watch = new VirtualWatch(watched, onlooker, timeline, follower);
         watched.form(watch::start, watch.readyMicros());
         for (int i = 0; i < 16; i++) {
             watch.latest()

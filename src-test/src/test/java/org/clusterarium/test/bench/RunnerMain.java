@@ -11,7 +11,7 @@ import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationRun;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
+import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayOptions;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;

@@ -44,12 +44,7 @@ public final class MomentWriter {
 
     MomentSentence write(Situation situation, NodeNames names) {
         return switch (situation) {
-            case Situation.Split it ->
-                say(
-                        it.bothWrite() ? "split" : "split.refusing",
-                        names.of(it.older()),
-                        names.of(it.newer()),
-                        slots(it.slots()));
+            case Situation.Split it -> split(it, names);
             case Situation.NoMajority it ->
                 say(
                         "noMajority",
@@ -73,18 +68,7 @@ public final class MomentWriter {
                         it.voters().all(),
                         list(it.masters(), names),
                         it.masters().size());
-            case Situation.Scheduled it ->
-                new MomentSentence(
-                        messages.get(
-                                "moment.agreed",
-                                it.agreed(),
-                                it.voters().all(),
-                                list(it.masters(), names),
-                                it.masters().size()),
-                        messages.get(
-                                "moment.scheduled.next",
-                                names.of(it.candidate()),
-                                quantities.roughSeconds(it.inMicros())));
+            case Situation.Scheduled it -> scheduled(it, names);
             case Situation.Overdue it ->
                 say("overdue", list(it.masters(), names), it.masters().size());
             case Situation.Voting it -> voting(it, names);
@@ -106,6 +90,21 @@ public final class MomentWriter {
             case Situation.Copying it -> say("copying", names.of(it.replica()), names.of(it.master()));
             case Situation.Served it -> say("served");
         };
+    }
+
+    private MomentSentence split(Situation.Split it, NodeNames names) {
+        String key = switch (it.writes()) {
+            case ACCEPTED -> "split";
+            case REFUSED -> "split.refusing";
+            case UNKNOWN -> "split.claimed";
+        };
+        return say(key, names.of(it.older()), names.of(it.newer()), slots(it.slots()));
+    }
+
+    private MomentSentence scheduled(Situation.Scheduled it, NodeNames names) {
+        return new MomentSentence(
+                write(new Situation.Agreed(it.masters(), it.agreed(), it.voters()), names).now(),
+                messages.get("moment.scheduled.next", names.of(it.candidate()), quantities.roughSeconds(it.inMicros())));
     }
 
     private MomentSentence voting(Situation.Voting it, NodeNames names) {

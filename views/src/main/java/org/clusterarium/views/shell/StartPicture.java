@@ -29,6 +29,7 @@ final class StartPicture extends VBox {
         picture = new TopologyView(model, texts.locale());
         picture.setPresented(true);
         picture.setMouseTransparent(true);
+        picture.removeClient();
         VBox.setVgrow(picture, Priority.ALWAYS);
         sentence = new MomentView(moment, UnaryOperator.identity(), texts.locale());
         setId("start-picture");

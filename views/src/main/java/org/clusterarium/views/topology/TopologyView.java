@@ -91,6 +91,11 @@ public final class TopologyView extends VBox implements FrameView {
         setMinSize(200, 120);
     }
 
+    /** Takes away the field for commands, where the user only watches. */
+    public void removeClient() {
+        header.getChildren().removeIf(ClientField.class::isInstance);
+    }
+
     @Override
     protected void layoutChildren() {
         super.layoutChildren();

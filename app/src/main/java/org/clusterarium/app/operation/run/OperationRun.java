@@ -14,7 +14,6 @@ import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.preflight.Preflight;
 import org.clusterarium.app.operation.preflight.Rights;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
 import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;

@@ -21,7 +21,6 @@ import org.clusterarium.app.operation.backup.BackupScan;
 import org.clusterarium.app.operation.backup.NodeReaders;
 import org.clusterarium.app.operation.preflight.MoveRisks;
 import org.clusterarium.app.operation.preflight.Preflight;
-import org.clusterarium.app.operation.run.OperationRunner.OperationListener;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.survey.JoinCandidates;
 import org.clusterarium.app.servers.survey.NodeInvestigator;

@@ -28,7 +28,7 @@ class SentinelSceneTest {
     private static final long SECOND = 1_000_000;
     private static final long FRAME = 20_000;
     private static final Viewport SCREEN =
-            new Viewport(920, 420, Locale.ENGLISH, (text, face) -> text.length() * face.size() / 2, true);
+            new Viewport(920, 420, Locale.ENGLISH, true, false);
 
     private final VirtualLab lab = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
     private final MomentViewModel moment = new MomentViewModel();

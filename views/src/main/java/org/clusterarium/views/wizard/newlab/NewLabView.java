@@ -32,7 +32,7 @@ public final class NewLabView extends StackPane {
     private static final int LEAST_MILLIS = 500;
     private static final int MOST_MILLIS = 60_000;
     private static final int HIGHEST_SEED = 9_999;
-    private static final int DIGITS = 5;
+    private static final int FIELD_COLUMNS = 7;
 
     private final NewLabViewModel viewModel;
     private final Messages texts;
@@ -122,7 +122,7 @@ public final class NewLabView extends StackPane {
     /** A spinner cuts other numbers without a word, so its range stands beside it. */
     private Label field(String name, Spinner<Integer> spinner) {
         Label label = form.field(name, spinner);
-        spinner.getEditor().setPrefColumnCount(DIGITS);
+        spinner.getEditor().setPrefColumnCount(FIELD_COLUMNS);
         Label range = Parts.fixedLabel("", "muted", "small");
         range.textProperty()
                 .bind(range(spinner)
