@@ -46,7 +46,7 @@ class SavedPageTest {
             const promoted = [...document.querySelectorAll('#story button')].find(step => /promoted:/.test(step.textContent));
             promoted.click();
             press('Kill host03');
-            stepTo('NO_MAJORITY');
+            stepTo('NO_REPLICA');
             press('Next step');
             press('Next step');
             press('Boot host03');

@@ -1,6 +1,5 @@
 package org.clusterarium.model.check;
 
-import org.clusterarium.model.check.Situation.Split.Writes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.LossForecast.Fate;
+import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;

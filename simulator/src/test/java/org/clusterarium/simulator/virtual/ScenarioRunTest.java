@@ -3,8 +3,6 @@ package org.clusterarium.simulator.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import org.clusterarium.model.watch.KeyFollower;
-import org.clusterarium.model.trace.RecordedTimeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +12,9 @@ import org.clusterarium.embeddednode.protocol.bus.BusCodec;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.SimulationObserver;

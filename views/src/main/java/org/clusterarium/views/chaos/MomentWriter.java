@@ -103,8 +103,10 @@ public final class MomentWriter {
 
     private MomentSentence scheduled(Situation.Scheduled it, NodeNames names) {
         return new MomentSentence(
-                write(new Situation.Agreed(it.masters(), it.agreed(), it.voters()), names).now(),
-                messages.get("moment.scheduled.next", names.of(it.candidate()), quantities.roughSeconds(it.inMicros())));
+                write(new Situation.Agreed(it.masters(), it.agreed(), it.voters()), names)
+                        .now(),
+                messages.get(
+                        "moment.scheduled.next", names.of(it.candidate()), quantities.roughSeconds(it.inMicros())));
     }
 
     private MomentSentence voting(Situation.Voting it, NodeNames names) {

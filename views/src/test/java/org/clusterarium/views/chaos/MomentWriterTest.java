@@ -42,7 +42,10 @@ class MomentWriterTest {
     @Test
     void twoMastersThatAcceptWritesAreASplitBrain() {
         Situation split = new Situation.Split(
-                SampleDeployment.HOST01_6381, SampleDeployment.HOST02_6381, SlotSet.of(new SlotRange(0, 9)), Situation.Split.Writes.ACCEPTED);
+                SampleDeployment.HOST01_6381,
+                SampleDeployment.HOST02_6381,
+                SlotSet.of(new SlotRange(0, 9)),
+                Situation.Split.Writes.ACCEPTED);
 
         assertThat(write(split, Locale.ENGLISH)).startsWith("Split brain: a1a1a1a1 and a3a3a3a3 both accept writes.");
     }
@@ -65,7 +68,7 @@ class MomentWriterTest {
             for (var some : List.of(List.of(one), List.of(one, other))) {
                 for (Situation situation : List.of(
                         new Situation.Split(one, other, slots, Situation.Split.Writes.ACCEPTED),
- new Situation.Split(one, other, slots, Situation.Split.Writes.UNKNOWN),
+                        new Situation.Split(one, other, slots, Situation.Split.Writes.UNKNOWN),
                         new Situation.Split(one, other, slots, Situation.Split.Writes.REFUSED),
                         new Situation.NoMajority(new Voters(3, 0)),
                         new Situation.Silent(some, voters),

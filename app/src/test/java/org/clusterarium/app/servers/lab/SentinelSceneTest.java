@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 class SentinelSceneTest {
     private static final long SECOND = 1_000_000;
     private static final long FRAME = 20_000;
-    private static final Viewport SCREEN =
-            new Viewport(920, 420, Locale.ENGLISH, true, false);
+    private static final Viewport SCREEN = new Viewport(920, 420, Locale.ENGLISH, true, false);
 
     private final VirtualLab lab = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
     private final MomentViewModel moment = new MomentViewModel();
