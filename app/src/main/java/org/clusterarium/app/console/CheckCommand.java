@@ -1,5 +1,9 @@
 package org.clusterarium.app.console;
 
+import org.clusterarium.app.operation.run.StoredFactsReader;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.plan.StoredFacts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
@@ -68,27 +72,19 @@ final class CheckCommand extends ServerCommand {
     int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
         Connection connection = connect(request, ConnectionMode.OBSERVE, "");
-        List<Finding> missing = List.of();
+        List<String> missing = List.of();
         if (connection.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
-            AbsentReplicas absent = AbsentReplicas.of(connection, environment.knownServers());
+            StoredFactsReader.AbsentReplicas absent = connection
+                    .storedFacts(environment.knownServers())
+                    .absentReplicas(connection.addresses(), !connection.sentinels().isEmpty());
             connection = absent.cutOff().isEmpty() ? connection : connection.with(absent.cutOff());
-            missing = absent.findings();
+            missing = absent.silent();
         }
-        Result first = Result.of(connection);
-        Result last = first;
-        long deadline = System.nanoTime() + Connection.SETTLING_NANOS;
-        while (last.isTransient() && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(Connection.POLL_NANOS);
-            last = first.again();
-        }
-        List<Finding> findings = new ArrayList<>(last.findings());
-        findings.addAll(unfinished(connection));
-        findings.addAll(missing);
-        return tell(
-                last.connection(),
-                findings,
-                last == first ? List.of() : first.findings(),
-                environment.settings(request).allowance().with(accepted.kinds));
+        SettledCheck check = SettledCheck.ofServers(connection);
+        HealthEvidence evidence = check.evidence()
+                .with(new StoredFacts(
+                        StoredFactsReader.openJournals(environment.journals(console), connection.topology()), missing));
+        return tell(check, evidence, environment.settings(request).allowance().with(accepted.kinds));
     }
 
     @Override
@@ -97,67 +93,24 @@ final class CheckCommand extends ServerCommand {
         return HealthReport.UNKNOWN;
     }
 
-    /** What one survey found. */
-    private record Result(Connection connection, ClusterObservation observation, List<Finding> findings) {
-        static Result of(Connection connection) {
-            ClusterSurvey survey = connection.survey(Set.of());
-            return new Result(
-                    connection,
-                    survey.observation(),
-                    HealthCheck.check(
-                            Optional.of(survey.observation()),
-                            survey.picture().watching().reports()));
-        }
-
-        /** A later survey, with the findings that only a comparison of both can give. */
-        Result again() {
-            Result later = of(connection.again());
-            return new Result(
-                    later.connection,
-                    later.observation,
-                    Progress.judge(later.findings, observation, later.observation));
-        }
-
-        /** Whether there is something wrong that may be gone in a moment, and nothing else. */
-        boolean isTransient() {
-            List<Finding> wrong = findings.stream()
-                    .filter(finding -> finding.state() != HealthState.HEALTHY)
-                    .toList();
-            return wrong.stream()
-                    .anyMatch(finding -> finding.remedy() == Finding.Remedy.WAIT
-                            || finding instanceof Finding.OfSentinels
-                            || finding instanceof Finding.NotKnownToAll
-                            || finding instanceof Finding.AddressLost
-                            || finding instanceof Finding.InHandshake
-                            || finding instanceof Finding.LinkDown
-                            || finding instanceof ServerFinding.BusPortClosed
-                            || finding instanceof ServerFinding.KeysHidden
-                            || finding instanceof Finding.ReplicaLinkDown);
-        }
-    }
-
-    private List<Finding> unfinished(Connection connection) throws IOException {
-        List<Finding> found = new ArrayList<>();
-        for (Path journal : environment.journals(console).unfinished(connection.topology())) {
-            found.add(new Finding.OperationUnfinished(
-                    String.valueOf(journal.getFileName()), JournalFile.isInUse(journal)));
-        }
-        return found;
-    }
-
-    /** @param earlier the findings of the first survey, if there were several */
-    private int tell(Connection connection, List<Finding> findings, List<Finding> earlier, Allowance allowance) {
+    private int tell(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
+        Connection connection = check.connection();
         NodeList nodes = new NodeList(connection);
         ClusterTopology topology = nodes.topology;
         List<Trouble> troubles = new ArrayList<>(connection.troubles());
         if (deep) {
-            findings.addAll(deepFindings(connection, topology, troubles));
+            ClusterSurvey counted = connection.survey(Set.of(Measure.KEYS));
+            evidence.deepened(counted);
+            counted.holdings()
+                    .silent()
+                    .flatMap(topology::node)
+                    .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
         }
         FindingWords words =
                 FindingWords.ofAddresses(topology, connection.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
-                        findings, troubles, topology, connection.gateway().routes(), allowance, words)
-                .after(earlier);
+                        HealthRules.findings(evidence), troubles, topology, connection.gateway().routes(), allowance, words)
+                .after(check.firstFindings());
         console.tell(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),
                 () -> report.print(console, () -> nodes.print(console), healthy(connection, topology)));
@@ -171,20 +124,6 @@ final class CheckCommand extends ServerCommand {
         }
         return (Membership.of(connection.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
                 + " slots covered.";
-    }
-
-    /** @param troubles gets each server that does not tell its keys */
-    private static List<Finding> deepFindings(Connection connection, ClusterTopology topology, List<Trouble> troubles) {
-        ClusterSurvey survey = connection.survey(Set.of(Measure.KEYS));
-        survey.holdings()
-                .silent()
-                .flatMap(topology::node)
-                .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
-        List<Finding> more = new ArrayList<>(BestPracticeCheck.check(survey.observation()));
-        if (topology.has(Capability.SLOTS)) {
-            more.addAll(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
-        }
-        return more;
     }
 
     private static HealthReport.SlotDetails slots(Finding finding, ClusterTopology topology) {

@@ -1,5 +1,7 @@
 package org.clusterarium.app.console;
 
+import org.clusterarium.app.storage.KnownServers;
+import org.clusterarium.app.operation.run.StoredFactsReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -166,6 +168,10 @@ public record Connection(
 
     NodeReply ask(NodeAddress node, String name, String... arguments) {
         return gateway.watcher().ask(node, NodeCommand.of(name, arguments));
+    }
+
+    StoredFactsReader storedFacts(KnownServers known) {
+        return new StoredFactsReader(gateway.watcher(), gateway.routes(), secrets, known);
     }
 
     /** @param folder for copies of data */

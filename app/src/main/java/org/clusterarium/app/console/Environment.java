@@ -265,7 +265,7 @@ public record Environment(
 
     /** Which servers outside clusters belong together. */
     public KnownServers knownServers() {
-        return new KnownServers(stateFolder().resolve("servers.txt"), Clock.systemUTC());
+        return KnownServers.in(stateFolder());
     }
 
     /** Where it is kept what happened to the servers of each connection. */

@@ -63,13 +63,12 @@ final class HealthReport {
      * @param allowance what the user has accepted
      */
     static HealthReport of(
-            List<Finding> found,
+            List<Finding> findings,
             List<Trouble> troubles,
             ClusterTopology servers,
             AddressMap routes,
             Allowance allowance,
             FindingWords words) {
-        List<Finding> findings = WriteCheck.withRefusals(found, servers, troubles, routes);
         Set<NodeId> down =
                 findings.stream().flatMap(finding -> finding.down().stream()).collect(Collectors.toSet());
         Set<String> places = servers.nodes().stream()
@@ -80,16 +79,8 @@ final class HealthReport {
                 .filter(trouble -> !down.contains(AddressId.of(routes.announced(trouble.node())))
                         && !places.contains(trouble.node().hostAndPort()))
                 .toList();
-        boolean isWorkedOn = findings.stream()
-                .anyMatch(finding -> finding instanceof Finding.OperationUnfinished f && f.isUnderWay());
-        Health.Circumstances usual = Health.Circumstances.of(allowance, WallClock.micros(), !untold.isEmpty());
-        return new HealthReport(
-                Health.of(
-                        findings,
-                        new Health.Circumstances(
-                                !untold.isEmpty(), usual.acceptedKinds(), usual.inMaintenance() || isWorkedOn)),
-                untold,
-                words);
+        Health.Circumstances circumstances = Health.Circumstances.of(allowance, WallClock.micros(), !untold.isEmpty());
+        return new HealthReport(Health.of(findings, circumstances), untold, words);
     }
 
     /** The same with what an earlier survey found: only what has got better since may be left to itself. */

@@ -171,20 +171,9 @@ final class NodeCommands {
         int perform(Connection connection, PreviewedPlan planned) throws IOException {
             int exit = super.perform(connection, planned);
             if (exit == 0 && !dryRun) {
-                forget(connection, planned.plan());
+                connection.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
             }
             return exit;
-        }
-
-        /** A later check shall not miss the replicas that the plan has detached. */
-        private void forget(Connection connection, Plan plan) {
-            for (PlanStep step : plan.steps()) {
-                if (step instanceof PlanStep.Detach left) {
-                    plan.node(left.node())
-                            .map(node -> connection.gateway().routes().reachable(node.address()))
-                            .ifPresent(server -> environment.knownServers().forget(server.hostAndPort()));
-                }
-            }
         }
     }
 

@@ -1,5 +1,12 @@
 package org.clusterarium.app.console;
 
+import org.clusterarium.app.operation.run.StoredFactsReader;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.plan.StoredFacts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +41,6 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 healthy, 1 outage, 3 a server did not answer, 4 at risk."
         })
 final class SentinelCheckCommand extends ServerCommand {
-    /** So soon after a failover or a start Sentinels are still finding each other. */
-    private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -54,24 +56,19 @@ final class SentinelCheckCommand extends ServerCommand {
     @Override
     int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
-        Connection connection =
-                connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name);
-        Found found = Found.at(connection);
-        long deadline = System.nanoTime() + SETTLING_NANOS;
-        while ((found.isTransient() || !connection.troubles().isEmpty()) && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(POLL_NANOS);
-            connection = connection.again();
-            found = Found.at(connection);
-        }
-        List<Finding> all = new ArrayList<>(found.findings());
+        SettledCheck check = SettledCheck.ofSentinels(
+                connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name));
+        Connection connection = check.connection();
+        HealthEvidence evidence = check.evidence();
         if (files) {
-            all.addAll(unwritable(connection, found.reports()));
+            evidence.withUnwritableFiles(unwritable(connection, check.sentinels()));
         }
-        SentinelStatus status = new SentinelStatus(found.reports(), console);
+        SentinelStatus status = new SentinelStatus(check.sentinels(), console);
         ClusterTopology servers = connection.views().isEmpty() ? ClusterTopology.EMPTY : connection.topology();
-        FindingWords words = FindingWords.ofAddresses(servers, found.reports().addresses(), Locale.ENGLISH);
+        evidence.with(new StoredFacts(StoredFactsReader.openJournals(environment.journals(console), servers), List.of()));
+        FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
-                all,
+                HealthRules.findings(evidence),
                 connection.troubles(),
                 servers,
                 connection.gateway().routes(),
@@ -102,34 +99,19 @@ final class SentinelCheckCommand extends ServerCommand {
         return connection;
     }
 
-    /** What the Sentinels say, with what the servers would answer them, and what is wrong about it. */
-    private record Found(SentinelReports reports, List<Finding> findings) {
-        static Found at(Connection connection) {
-            if (connection.answers().isEmpty()) {
-                return new Found(connection.sentinels(), HealthCheck.check(Optional.empty(), connection.sentinels()));
-            }
-            ClusterSurvey survey = connection.survey(Set.of());
-            SentinelReports reports = survey.picture().watching().reports();
-            return new Found(reports, HealthCheck.check(Optional.of(survey.observation()), reports));
-        }
-
-        boolean isTransient() {
-            return findings.stream().anyMatch(finding -> finding.state() != HealthState.HEALTHY);
-        }
-    }
-
-    private static List<Finding> unwritable(Connection connection, SentinelReports reports) {
-        List<Finding> findings = new ArrayList<>();
+    /** Lets each Sentinel write its file, and returns the errors. */
+    private static Map<NodeId, String> unwritable(Connection connection, SentinelReports reports) {
+        Map<NodeId, String> errors = new LinkedHashMap<>();
         for (SentinelReport sentinel : reports.all()) {
             if (sentinel.answers()) {
                 NodeReply reply =
                         connection.gateway().ask(sentinel.address(), NodeCommand.of("SENTINEL", "FLUSHCONFIG"));
                 if (reply instanceof NodeReply.Failure refused) {
-                    findings.add(new SentinelFinding.FileUnwritable(sentinel.key(), refused.message()));
+                    errors.put(sentinel.key(), refused.message());
                 }
             }
         }
-        return findings;
+        return errors;
     }
 
     /** {@code sentinel info}. */
@@ -143,7 +125,7 @@ final class SentinelCheckCommand extends ServerCommand {
         @Override
         int run() throws IOException {
             Connection connection = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
-            SentinelStatus status = new SentinelStatus(Found.at(connection).reports(), console);
+            SentinelStatus status = new SentinelStatus(SettledCheck.once(connection).sentinels(), console);
             console.tell(() -> status.document(null), status::print);
             return 0;
         }

@@ -46,13 +46,24 @@ final class DeploymentRecorder {
     private final BlockingQueue<Minute> minutes = new ArrayBlockingQueue<>(MOST_WAITING);
     private final Set<Incident> written = new HashSet<>();
     private volatile Optional<DeploymentStatus> status = Optional.empty();
-    private volatile Readings readings = new Readings(0, Map.of());
+    private volatile Readings readings = new Readings(0, Map.of(), Map.of());
     private Optional<ProcessLock> lock = Optional.empty();
     private List<?> outline = List.of();
     private long askedMinute;
     private boolean isClosed;
 
-    private record Readings(long timeMicros, Map<NodeId, Map<Metric, Double>> nodes) {}
+    /** @param ownCommands that each node has answered for this program */
+    record Readings(long timeMicros, Map<NodeId, Map<Metric, Double>> nodes, Map<NodeId, Long> ownCommands) {
+        /** The figures of a node since earlier readings. Its commands are those of other clients. */
+        Map<Metric, Long> figures(NodeId node, Readings before) {
+            long micros = timeMicros - before.timeMicros;
+            Map<Metric, Long> figures =
+                    Metric.figures(before.nodes.getOrDefault(node, Map.of()), nodes.getOrDefault(node, Map.of()), micros);
+            long own = ownCommands.getOrDefault(node, 0L) - before.ownCommands.getOrDefault(node, 0L);
+            figures.computeIfPresent(Metric.COMMANDS, (metric, all) -> Math.max(0, all - Math.round(own * 1e6 / micros)));
+            return figures;
+        }
+    }
 
     private record Minute(long timeMicros, Map<NodeId, Map<Metric, Long>> nodes) {}
 
@@ -107,7 +118,7 @@ final class DeploymentRecorder {
         }
         if (nowMicros / MINUTE_MICROS != askedMinute) {
             askedMinute = nowMicros / MINUTE_MICROS;
-            session.metrics().thenAccept(nodes -> noteReadings(new Readings(nowMicros, nodes)));
+            session.metrics().thenAccept(nodes -> noteReadings(new Readings(nowMicros, nodes, session.ownCommands())));
         }
         put(now.incidents());
         for (DeploymentSnapshot next = changes.peek(); next != null; next = changes.peek()) {
@@ -137,13 +148,7 @@ final class DeploymentRecorder {
         Readings before = readings;
         readings = now;
         Map<NodeId, Map<Metric, Long>> figures = new HashMap<>();
-        now.nodes()
-                .forEach((node, values) -> figures.put(
-                        node,
-                        Metric.figures(
-                                before.nodes().getOrDefault(node, Map.of()),
-                                values,
-                                now.timeMicros() - before.timeMicros())));
+        now.nodes().keySet().forEach(node -> figures.put(node, now.figures(node, before)));
         if (!figures.isEmpty()) {
             enqueue(minutes, new Minute(now.timeMicros(), figures));
         }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.fleet;
 
+import org.clusterarium.model.health.Monitor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ final class WatchedDeployment {
 
     private final long openedNanos = System.nanoTime();
     private final Deployment deployment;
-    private final HealthJudge judge = new HealthJudge();
+    private final Monitor monitor;
     private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
@@ -48,19 +49,13 @@ final class WatchedDeployment {
     private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
-    private long lookedMicros = Long.MIN_VALUE / 2;
-    /** Between two close looks. It only changes with the snapshot and the status, which is far less often than it is needed. */
-    private long pauseMicros;
-
-    private @Nullable DeploymentStatus pausedAfter;
+    private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
     private boolean isOperating;
-    private boolean hasSeenServers;
-    private CompletableFuture<Examination> looking = CompletableFuture.completedFuture(null);
-    private DeploymentSnapshot lookedAt = DeploymentSnapshot.EMPTY;
     private volatile Optional<DeploymentStatus> status = Optional.empty();
 
     WatchedDeployment(Deployment deployment) {
         this.deployment = deployment;
+        monitor = new Monitor(deployment, Thread::startVirtualThread);
         lastNight = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
 
@@ -85,14 +80,16 @@ final class WatchedDeployment {
             return Optional.empty();
         }
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
-        boolean hasNews = takeLook();
+        boolean hasNews = false;
         Optional<OperationState> underWay = underWay();
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
-            judge.forgetLook();
+            monitor.forgetSurvey();
             hasNews = true;
         }
-        lookCloser(now, micros);
+        HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
+        hasNews |= monitor.pulse(micros - pulsedMicros, now, state, false);
+        pulsedMicros = micros;
         if (isFirstLook(now)) {
             // without the settings of the servers, the first answer would often be wrong
             tracked = now;
@@ -111,7 +108,7 @@ final class WatchedDeployment {
         }
         judged = now;
         judgedMicros = micros;
-        Diagnosis made = judge.diagnose(now, deployment, true, Map.of());
+        Diagnosis made = monitor.judge().diagnose(now, deployment, true, Map.of());
         Standing standing = HealthJudge.stand(made, now, underWay, allowance);
         tracked = now;
         tracker.note(now, standing.health());
@@ -188,11 +185,7 @@ final class WatchedDeployment {
                                     remote.troubles().isEmpty() || System.nanoTime() - openedNanos < SEARCH_NANOS)
                             .isPresent();
         }
-        return !hasSeenServers && lookedAt != DeploymentSnapshot.EMPTY && isAnswering(now);
-    }
-
-    private static boolean isAnswering(DeploymentSnapshot now) {
-        return !now.nodes().isEmpty() && !SnapshotCheck.isSilent(now);
+        return !monitor.hasSeenServers() && monitor.isSurveying() && Monitor.isAnswering(now);
     }
 
     private Optional<OperationState> underWay() {
@@ -201,49 +194,5 @@ final class WatchedDeployment {
                 .flatMap(Operations::current)
                 .map(OperationProgress::state)
                 .filter(OperationState::isUnderWay);
-    }
-
-    /** Whether a close look has ended since the last call. */
-    private boolean takeLook() {
-        if (!looking.isDone() || lookedAt == DeploymentSnapshot.EMPTY) {
-            return false;
-        }
-        DeploymentSnapshot then = lookedAt;
-        lookedAt = DeploymentSnapshot.EMPTY;
-        hasSeenServers |= isAnswering(then);
-        if (looking.isCompletedExceptionally()) {
-            return status.isEmpty();
-        }
-        judge.looked(then, looking.join());
-        return true;
-    }
-
-    /** A risk that has been there for more than a minute is looked at as rarely as a healthy deployment. */
-    private long pauseMicros(DeploymentSnapshot now, HealthState state) {
-        boolean isOld = state == HealthState.AT_RISK
-                && status.filter(last -> now.timeMicros() - last.sinceMicros() > HealthJudge.CALM_MICROS
-                                && last.incidents().stream()
-                                        .allMatch(one -> one.endMicros().isPresent()))
-                        .isPresent();
-        return judge.pauseMicros(now, isOld ? HealthState.HEALTHY : state, deployment);
-    }
-
-    private void lookCloser(DeploymentSnapshot now, long micros) {
-        HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
-        if (now != tracked || pausedAfter != status.orElse(null)) {
-            pausedAfter = status.orElse(null);
-            pauseMicros = pauseMicros(now, state);
-        }
-        boolean isDue = looking.isDone()
-                && lookedAt == DeploymentSnapshot.EMPTY
-                && deployment.clock().isEmpty()
-                && (micros - lookedMicros >= pauseMicros || (!hasSeenServers && isAnswering(now)));
-        if (isDue) {
-            deployment.operations().ifPresent(work -> {
-                lookedMicros = micros;
-                lookedAt = now;
-                looking = work.survey(Set.of()).thenApply(Examination::brief).toCompletableFuture();
-            });
-        }
     }
 }

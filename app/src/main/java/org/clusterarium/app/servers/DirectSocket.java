@@ -1,5 +1,6 @@
 package org.clusterarium.app.servers;
 
+import org.clusterarium.model.deployment.CommandPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -43,6 +44,9 @@ public final class DirectSocket implements KeyWriter {
     private boolean forgets;
     private long roundTripNanos;
 
+    /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
+    private boolean isGreeting;
+
     private DirectSocket(NodeAddress node, Socket socket) throws IOException {
         this.name = node.hostAndPort();
         this.socket = socket;
@@ -55,6 +59,19 @@ public final class DirectSocket implements KeyWriter {
      * @param node where it is reached
      */
     static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
+        DirectSocket socket = openPipelined(options, node);
+        try {
+            // a server refuses SYNC while it has replies to send
+            socket.readGreeting();
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Connects and logs in. The replies to the client's name are read with the first other reply, which saves a round trip. */
+    private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node) throws IOException {
         InetSocketAddress way = await(options.route(node));
         Socket socket = new Socket();
         try {
@@ -68,6 +85,8 @@ public final class DirectSocket implements KeyWriter {
                     new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
             direct.patience(patience);
             direct.logIn(node, options.secrets());
+            direct.write(ClientName.COMMANDS);
+            direct.isGreeting = true;
             return direct;
         } catch (IOException e) {
             socket.close();
@@ -112,6 +131,15 @@ public final class DirectSocket implements KeyWriter {
         Optional<NodeSecret> secret = await(secrets.confirmedFor(node));
         if (secret.isPresent()) {
             NodeSecret.requireAccepted(ask(secret.get().command()));
+        }
+    }
+
+    private void readGreeting() throws IOException {
+        if (isGreeting) {
+            isGreeting = false;
+            for (NodeCommand command : ClientName.COMMANDS) {
+                ClientName.requireServed(reply(CommandPolicy.bound(command)));
+            }
         }
     }
 
@@ -176,6 +204,7 @@ public final class DirectSocket implements KeyWriter {
 
     /** @throws IOException also if it is no reply, exceeds the bound, or does not come in time */
     NodeReply reply(ReplyBound bound) throws IOException {
+        readGreeting();
         NodeReply reply = reader.next(bound);
         long began = reply == null ? System.nanoTime() : 0;
         for (long received = 0; reply == null; reply = reader.next(bound)) {
@@ -268,7 +297,7 @@ public final class DirectSocket implements KeyWriter {
                 }
             }
             try {
-                return opened(DirectSocket.open(options, node));
+                return opened(DirectSocket.openPipelined(options, node));
             } catch (IOException e) {
                 failed(e);
                 throw e;

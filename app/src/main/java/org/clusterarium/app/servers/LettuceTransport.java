@@ -189,6 +189,7 @@ final class LettuceTransport implements Transport {
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)
+                        .thenCompose(done -> require(connection, ClientName.COMMANDS, ClientName::requireServed))
                         .whenComplete((done, refused) -> {
                             if (refused != null) {
                                 connection.closeAsync();
@@ -206,11 +207,11 @@ final class LettuceTransport implements Transport {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         return secrets.secretFor(node)
                 .filter(usual -> secrets.isDoubtful(node))
-                .map(usual -> require(connection, NodeCommand.of("PING"), usual::requireWanted))
+                .map(usual -> require(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
                 .orElse(done)
                 .thenCompose(wanted -> secrets.confirmedFor(node))
                 .thenCompose(
-                        secret -> secret.map(known -> require(connection, known.command(), NodeSecret::requireAccepted))
+                        secret -> secret.map(known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
                                 .orElse(done));
     }
 
@@ -218,9 +219,10 @@ final class LettuceTransport implements Transport {
         void accept(NodeReply reply) throws IOException;
     }
 
+    /** Sends commands, and checks the first reply. */
     private CompletionStage<Void> require(
-            StatefulRedisConnection<byte[], byte[]> connection, NodeCommand command, ReplyCheck check) {
-        return dispatch(connection, List.of(command))
+            StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyCheck check) {
+        return dispatch(connection, commands)
                 .toCompletableFuture()
                 .orTimeout(longest(List.of()), TimeUnit.MILLISECONDS)
                 .thenAccept(replies -> {

@@ -115,9 +115,6 @@ final class SocketTransport implements Transport {
      */
     static final class DirectLink implements AutoCloseable {
         /** A server says these to a new connection, and ends the connection. */
-        private static final Set<TroubleKind> TURNED_AWAY =
-                Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
-
         /** A connection that has rested for so long is examined before a command is lost on it. */
         private static final long IDLE_MILLIS = 1_000;
 
@@ -190,7 +187,7 @@ final class SocketTransport implements Transport {
                         socket.patience(
                                 patienceMillis.getAsLong() + DirectSocket.ownMillis(command) + request.waitMillis());
                         NodeReply reply = socket.reply(CommandPolicy.bound(command));
-                        farewell = Optional.of(reply).filter(DirectLink::turnsAway);
+                        farewell = Optional.of(reply).filter(ClientName::turnsAway);
                         replies.add(reply);
                     }
                     request.answer().complete(replies);
@@ -201,10 +198,6 @@ final class SocketTransport implements Transport {
                 together.subList(answered, together.size())
                         .forEach(request -> request.answer().complete(lost(request, why)));
             }
-        }
-
-        private static boolean turnsAway(NodeReply reply) {
-            return reply instanceof NodeReply.Failure said && TURNED_AWAY.contains(TroubleKind.ofError(said.message()));
         }
 
         private static List<NodeReply> lost(Request request, NodeReply why) {

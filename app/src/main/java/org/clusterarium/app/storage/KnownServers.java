@@ -40,6 +40,11 @@ public final class KnownServers {
         this.clock = clock;
     }
 
+    /** The servers that are noted in this folder of the program's state. */
+    public static KnownServers in(Path stateFolder) {
+        return new KnownServers(stateFolder.resolve("servers.txt"), Clock.systemUTC());
+    }
+
     /** Servers that were seen together with one of these within a day, without these. */
     public List<String> companions(Collection<String> seen) {
         return read().stream()

@@ -55,7 +55,9 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
                         Stream.of(circumstances.isUnsure() ? HealthState.UNKNOWN : HealthState.HEALTHY))
                 .min(Comparator.naturalOrder())
                 .orElse(HealthState.HEALTHY);
-        boolean isExpected = worst == HealthState.AT_RISK && circumstances.inMaintenance();
+        boolean isWorkedOn = findings.stream()
+                .anyMatch(finding -> finding instanceof Finding.OperationUnfinished open && open.isUnderWay());
+        boolean isExpected = worst == HealthState.AT_RISK && (circumstances.inMaintenance() || isWorkedOn);
         return new Health(
                 isExpected ? HealthState.MAINTENANCE : worst,
                 sorted.stream()

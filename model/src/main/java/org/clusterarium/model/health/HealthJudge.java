@@ -1,5 +1,7 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.plan.ClusterSurvey;
+import java.util.concurrent.TimeUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,58 +41,39 @@ import org.clusterarium.model.watch.Deployment;
  * of a deployment, the list of all deployments and notifications use the same judge. Pure; not thread-safe.
  */
 public final class HealthJudge {
-    /** Least time between two close looks that the user did not ask for, in microseconds of wall time. */
-    public static final long REST_MICROS = 3_000_000;
-    /** So often the servers are looked at while something is found. */
-    public static final long AGAIN_MICROS = 5_000_000;
-    /** So often they are looked at in any case: settings change without a sign. */
-    public static final long CALM_MICROS = 60_000_000;
+    /** A survey that is older than this says nothing about the progress of a full sync. */
+    private static final long MAX_SURVEY_GAP_MICROS = 20_000_000;
 
-    /** @param then what was shown when the look began */
-    private record Examined(DeploymentSnapshot then, Examination found) {}
+    /**
+     * @param then what was shown when the survey began
+     * @param earlier the survey before it, if that was recent
+     */
+    private record Examined(DeploymentSnapshot then, Examination found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
     private Optional<Examined> look = Optional.empty();
 
-    /** Takes a close look at the servers into account. */
+    /** Takes a survey of the servers into account. */
     public void looked(DeploymentSnapshot then, Examination found) {
-        look = Optional.of(new Examined(then, found));
+        Optional<ClusterObservation> earlier = latest().map(Examination::survey)
+                .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
+                .map(ClusterSurvey::observation);
+        look = Optional.of(new Examined(then, found, earlier));
     }
 
-    /** Forgets the latest close look, because the servers are being changed. */
-    public void forgetLook() {
+    /** Forgets the latest survey, because the servers are being changed. */
+    void forgetLook() {
         look = Optional.empty();
     }
 
-    /** Begins with another deployment. */
-    public void forget() {
-        forgetLook();
-        recent.forget();
-    }
-
-    /** The latest close look, whether it still fits or not. */
+    /** The latest survey, whether it still fits or not. */
     public Optional<Examination> latest() {
         return look.map(Examined::found);
     }
 
-    /** Whether the servers still are as they were at the latest close look. */
-    public boolean isUpToDate(DeploymentSnapshot now) {
+    /** Whether the servers still are as they were at the latest survey. */
+    boolean isUpToDate(DeploymentSnapshot now) {
         return look.filter(last -> Examination.isAlike(last.then(), now)).isPresent();
-    }
-
-    /** How long to wait between two close looks, in microseconds of wall time. */
-    public long pauseMicros(DeploymentSnapshot now, HealthState state, Deployment deployment) {
-        boolean isCalm = state == HealthState.HEALTHY
-                && deployment.remote().filter(RemoteConnection::isMigrating).isEmpty()
-                && !hasReader();
-        return !isUpToDate(now) ? REST_MICROS : isCalm ? CALM_MICROS : AGAIN_MICROS;
-    }
-
-    /** A migration in another process can make its source read-only at any time, and only a close look shows that. */
-    private boolean hasReader() {
-        return latest().stream()
-                .flatMap(last -> last.survey().observation().facts().values().stream())
-                .anyMatch(facts -> facts.copies().hasReader());
     }
 
     /**
@@ -98,17 +81,25 @@ public final class HealthJudge {
      *
      * @param deployment that the snapshot shows
      * @param isPresent whether the snapshot shows the present: close looks and connections tell nothing about the past
-     * @param slow findings about slow nodes, and when each was seen last
+     * @param slow nodes that were slow within the last minute
      */
     public Diagnosis diagnose(
-            DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<Finding, Long> slow) {
+            DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<NodeId, Slowness> slow) {
         return checks(shown, deployment, isPresent).get().diagnose(slow);
     }
+
+    /**
+     * That a node was slow.
+     *
+     * @param lastMicros when that was seen last, by the clock of the deployment
+     * @param micros how long its slow answers or commands took
+     */
+    public record Slowness(long lastMicros, long micros) {}
 
     /** A moment that was checked. */
     public interface Checked {
         /** The rest of {@link HealthJudge#diagnose}, on the judge's thread. */
-        Diagnosis diagnose(Map<Finding, Long> slow);
+        Diagnosis diagnose(Map<NodeId, Slowness> slow);
     }
 
     /** The part of {@link #diagnose} that takes long in a large cluster. Any thread may get it. */
@@ -128,40 +119,26 @@ public final class HealthJudge {
         Optional<ClusterObservation> observation = valid.isPresent()
                 ? closer.map(one -> SnapshotObservation.refreshed(one, now))
                 : isOnePicture ? SnapshotObservation.ofRecorded(now) : SnapshotObservation.of(now, closer);
-        Optional<RemoteConnection> remote = deployment.remote().filter(one -> isPresent);
-        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
-                SnapshotCheck.check(now, observation),
-                now.topology(),
-                remote.map(RemoteConnection::troubles).orElse(List.of()),
-                remote.map(RemoteConnection::routes).orElse(AddressMap.EMPTY)));
-        // what it owned tells more than that it is down
-        findings.removeIf(finding -> finding instanceof Finding.NodeFailed down
-                && findings.stream()
-                        .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
-                                && lost.owner().equals(down.node())));
-        // one picture does not tell who reported a failure
-        findings.replaceAll(finding -> isOnePicture && finding instanceof Finding.NodeFailed down
-                ? new Finding.NodeFailed(down.node(), List.of())
-                : finding);
-        // a master that has restarted does not remember its replica, and a replay has no close look
-        findings.replaceAll(finding -> finding instanceof Finding.SeveralMasters several
-                        && SplitBrain.isAmong(several.masters(), now, deployment.timeline())
-                ? new Finding.SplitMasters(
-                        several.masters().stream().filter(now::answers).toList())
-                : finding);
-        // the last close look is seconds old, and the picture counts the silence itself
-        findings.replaceAll(finding -> finding instanceof ServerFinding.MasterSilent silent
-                ? new ServerFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds())
-                : finding);
-        addCut(findings, now, deployment);
-        last.ifPresent(one -> findings.addAll(one.found().strayKeys()));
-        if (deployment.present().remote().isPresent()) {
-            observation.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
-        }
+        HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
+        evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), isOnePicture));
+        evidence.wantsAdvice = deployment.present().remote().isPresent();
+        deployment
+                .remote()
+                .filter(one -> isPresent)
+                .ifPresent(remote -> evidence.withTroubles(remote.troubles(), remote.routes()));
+        last.ifPresent(one -> {
+            evidence.with(one.found().survey().stored());
+            evidence.strayKeys = one.found().strayKeys();
+            evidence.earlier = one.earlier();
+        });
+        List<Finding> findings = HealthRules.findings(evidence);
         return slow -> {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
-            findings.addAll(slow.keySet());
-            past.putAll(slow);
+            slow.forEach((node, slowness) -> {
+                Finding finding = new Finding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
+                findings.add(finding);
+                past.put(finding, slowness.lastMicros());
+            });
             return new Diagnosis(
                     valid.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
                     observation,
@@ -173,17 +150,6 @@ public final class HealthJudge {
                     Set.of(),
                     !isOnePicture);
         };
-    }
-
-    /** A lab knows of its cut before its nodes do. They then call nodes down that are only on the other side. */
-    private static void addCut(List<Finding> findings, DeploymentSnapshot now, Deployment deployment) {
-        Set<String> hosts =
-                LastingFaults.at(deployment.timeline(), now.timeMicros()).cutOff();
-        if (!hosts.isEmpty()) {
-            findings.removeIf(finding -> finding instanceof Finding.NodeFailed down && now.answers(down.node())
-                    || finding instanceof Finding.NodeSuspected suspected && now.answers(suspected.node()));
-            findings.addFirst(new ServerFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
-        }
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */
@@ -261,10 +227,6 @@ public final class HealthJudge {
                 }
             });
             return past;
-        }
-
-        void forget() {
-            lags.clear();
         }
     }
 }

@@ -24,15 +24,32 @@ import org.clusterarium.model.topology.SlotSet;
  * @param picture the same merged, with figures; for planners and previews
  * @param holdings which nodes hold keys of slots that are open, disputed or without an owner; for repairs
  * @param troubles of nodes that did not answer, or not all
+ * @param stored what the files of this program knew about the deployment at that time
  */
 public record ClusterSurvey(
         long timeMicros,
         ClusterObservation observation,
         ClusterPicture picture,
         SlotHoldings holdings,
-        List<Trouble> troubles) {
+        List<Trouble> troubles,
+        StoredFacts stored) {
     public ClusterSurvey {
         troubles = List.copyOf(troubles);
+    }
+
+    /** A survey for which no files were read. */
+    public ClusterSurvey(
+            long timeMicros,
+            ClusterObservation observation,
+            ClusterPicture picture,
+            SlotHoldings holdings,
+            List<Trouble> troubles) {
+        this(timeMicros, observation, picture, holdings, troubles, StoredFacts.NONE);
+    }
+
+    /** Returns a copy with what the files of this program know. */
+    public ClusterSurvey with(StoredFacts facts) {
+        return new ClusterSurvey(timeMicros, observation, picture, holdings, troubles, facts);
     }
 
     /** The same with the Sentinels that watch the masters. */
@@ -45,7 +62,7 @@ public record ClusterSurvey(
             }
         });
         return new ClusterSurvey(
-                timeMicros, observation, picture.with(new Watching(sentinels, priorities)), holdings, troubles);
+                timeMicros, observation, picture.with(new Watching(sentinels, priorities)), holdings, troubles, stored);
     }
 
     /**

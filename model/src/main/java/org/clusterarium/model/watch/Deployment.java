@@ -80,6 +80,11 @@ public interface Deployment {
         return Optional.empty();
     }
 
+    /** The surveys that its monitors share; absent where each monitor asks by itself. */
+    default Optional<SharedSurveys> surveys() {
+        return Optional.empty();
+    }
+
     /** Sends what a person types to its servers; absent where there are none, as in a recording. */
     default Optional<ServerConsole> console() {
         return Optional.empty();

@@ -1,5 +1,7 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -59,26 +61,24 @@ final class BlockedNodes {
         }
     }
 
-    /** A finding for each blocked node, and when its last long command ended, in microseconds of Unix time. */
-    Map<Finding, Long> found() {
+    /** Each blocked node with its longest command, and when its last long command ended. */
+    Map<NodeId, Slowness> found() {
         return found(
                 log, moment.snapshot().get().topology(), moment.timeMicros().get());
     }
 
-    static Map<Finding, Long> found(SlowLog log, ClusterTopology topology, long nowMicros) {
+    static Map<NodeId, Slowness> found(SlowLog log, ClusterTopology topology, long nowMicros) {
         long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(nowMicros);
         Map<String, List<SlowCommand>> byNode = log.entries().stream()
                 .filter(one -> one.micros() >= LONG_MICROS && Math.abs(nowSeconds - one.atSeconds()) <= RECENT_SECONDS)
                 .filter(one -> !OWN_COMMANDS.contains(one.words().getFirst().toUpperCase(Locale.ROOT)))
                 .collect(Collectors.groupingBy(one -> one.node().hostAndPort()));
-        Map<Finding, Long> found = new LinkedHashMap<>();
+        Map<NodeId, Slowness> found = new LinkedHashMap<>();
         for (ClusterNode node : topology.nodes()) {
             List<SlowCommand> own = byNode.getOrDefault(node.address().hostAndPort(), List.of());
             if (own.size() >= MIN_LONG_COMMANDS) {
                 long worst = own.stream().mapToLong(SlowCommand::micros).max().orElseThrow();
-                found.put(
-                        new Finding.SlowNode(node.id(), TimeUnit.MICROSECONDS.toMillis(worst)),
-                        TimeUnit.SECONDS.toMicros(own.getFirst().atSeconds()));
+                found.put(node.id(), new Slowness(TimeUnit.SECONDS.toMicros(own.getFirst().atSeconds()), worst));
             }
         }
         return found;

@@ -1,5 +1,8 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.health.Monitor;
+import java.util.TreeMap;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +42,6 @@ import org.clusterarium.views.words.Evidence;
  * settings. In the present the servers are looked at again whenever they have changed, and while something is found that may pass.
  */
 public final class HealthViewModel {
-    private static final long MICROS_PER_MILLI = 1_000;
     /** So often figures are judged again while nothing else has changed. */
     private static final long FIGURES_MICROS = 1_000_000;
     /** Checks compare what every node says of every other: from here on, they run in the background and get time to rest. */
@@ -64,7 +66,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<Optional<Standing>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Seen> seen = new ReadOnlyObjectWrapper<>(Seen.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
-    private final HealthJudge judge = new HealthJudge();
+    private Optional<Monitor> monitor = Optional.empty();
     private Optional<DeploymentSnapshot> judged = Optional.empty();
     private Executor background = Runnable::run;
     private Optional<Consumer<FindingAction>> opener = Optional.empty();
@@ -73,8 +75,6 @@ public final class HealthViewModel {
     private boolean isOperating;
     private boolean isAttended;
     private long sinceJudgedMicros;
-    private long sinceLookMicros;
-    private final LatestRequest looking;
 
     /**
      * @param operation tells where the operation under way stands, empty while there is none
@@ -93,8 +93,7 @@ public final class HealthViewModel {
         this.operation = operation;
         this.connections = connections;
         checking = new LatestRequest(windowThread);
-        looking = new LatestRequest(windowThread);
-        moment.deployment().subscribe(another -> forget());
+        moment.deployment().subscribe(this::begin);
     }
 
     /** Who opens the wizard or page that repairs a finding; without it no such button is offered. */
@@ -127,7 +126,7 @@ public final class HealthViewModel {
 
     /** The shortest {@code cluster-node-timeout} that the latest close look found, in milliseconds; empty before the first one. */
     public OptionalLong nodeTimeoutMillis() {
-        return judge.latest().stream()
+        return monitor.flatMap(known -> known.judge().latest()).stream()
                 .flatMap(look -> look.survey().observation().configuration().values().stream())
                 .map(settings -> settings.getOrDefault("cluster-node-timeout", ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
@@ -143,7 +142,6 @@ public final class HealthViewModel {
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         sinceJudgedMicros += elapsedWallMicros;
-        sinceLookMicros += elapsedWallMicros;
         DeploymentSnapshot now = moment.snapshot().get();
         if (now == DeploymentSnapshot.EMPTY) {
             return;
@@ -152,43 +150,38 @@ public final class HealthViewModel {
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
             judged = Optional.empty();
-            judge.forgetLook();
+            monitor.ifPresent(Monitor::forgetSurvey);
         }
         if (!isChecking && isJudgementDue(now)) {
             judge(now);
         }
-        if (isLookDue(now)) {
-            examine();
-        }
+        survey(elapsedWallMicros, now);
         isAttended = false;
     }
 
-    /** The user looks at the findings: until the next pulse, close looks count keys as well, which repairs need. */
+    private void survey(long elapsedWallMicros, DeploymentSnapshot now) {
+        liveMonitor().ifPresent(known -> {
+            HealthState state = standing.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
+            boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isAttended);
+            if (hasEnded || known.isSurveying() != seen.get().isExamining()) {
+                seen.set(new Seen(seen.get().diagnosis(), known.isSurveying(), known.failure()));
+            }
+            if (hasEnded) {
+                judge(now);
+            }
+        });
+    }
+
+    /** Says that the user sees the findings until the next pulse. */
     void attend() {
         isAttended = true;
     }
 
-    /** Looks closely now; in the past, and where no server can be asked, what the moment shows is all. */
+    /** Surveys the servers now, and counts their keys. In the past, and where no server can be asked, it only judges the moment again. */
     void examine() {
-        sinceLookMicros = 0;
         DeploymentSnapshot now = moment.snapshot().get();
-        Optional<Operations> port = port();
-        if (port.isEmpty()) {
-            judge(now);
-            return;
-        }
-        List<Finding> strays = judge.latest().map(Examination::strayKeys).orElse(List.of());
-        boolean countsKeys = isAttended || !strays.isEmpty();
-        seen.set(new Seen(seen.get().diagnosis(), true, Optional.empty()));
-        looking.await(
-                port.get()
-                        .survey(countsKeys ? Set.of(Measure.KEYS) : Set.of())
-                        .thenApply(survey -> Examination.of(survey, countsKeys, strays)),
-                found -> {
-                    judge.looked(now, found);
-                    looked(Optional.empty());
-                },
-                failure -> looked(Optional.of(Failures.message(failure))));
+        liveMonitor().ifPresentOrElse(known -> known.countKeys(now), () -> judge(now));
+        survey(0, now);
     }
 
     /** Changes that; for a saved connection it is remembered. */
@@ -214,18 +207,18 @@ public final class HealthViewModel {
                         .orElse(Allowance.NONE));
     }
 
-    private void forget() {
-        looking.cancel();
+    private void begin(Optional<Deployment> shown) {
         checking.cancel();
         isChecking = false;
         judged = Optional.empty();
-        judge.forget();
+        monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
         seen.set(Seen.NOTHING);
         standing.set(Optional.empty());
     }
 
-    private Optional<Operations> port() {
-        return moment.live().get() ? moment.operations() : Optional.empty();
+    /** Empty in the past, and where no server can be asked. */
+    private Optional<Monitor> liveMonitor() {
+        return monitor.filter(any -> moment.live().get() && moment.operations().isPresent());
     }
 
     private boolean isJudgementDue(DeploymentSnapshot now) {
@@ -236,7 +229,7 @@ public final class HealthViewModel {
         }
         DeploymentSnapshot before = judged.get();
         if (before == now && nodes > MANY_NODES) {
-            return sinceJudgedMicros >= HealthJudge.AGAIN_MICROS;
+            return sinceJudgedMicros >= Monitor.TROUBLE_PAUSE_MICROS;
         }
         boolean isSame = before == now || Examination.isAlike(before, now) && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
@@ -251,35 +244,12 @@ public final class HealthViewModel {
                 .isPresent();
     }
 
-    private boolean isLookDue(DeploymentSnapshot now) {
-        boolean isPossible = port().isPresent() && (moment.clock().isEmpty() || isAttended);
-        if (!isPossible || seen.get().isExamining()) {
-            return false;
-        }
-        if (judge.latest().isEmpty() && seen.get().failure().isEmpty()) {
-            return true;
-        }
-        boolean countsAnew =
-                isAttended && judge.latest().filter(Examination::hasCountedKeys).isEmpty();
-        HealthState state = standing.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
-        return sinceLookMicros
-                >= (countsAnew
-                        ? HealthJudge.REST_MICROS
-                        : judge.pauseMicros(
-                                now, state, moment.deployment().get().orElseThrow()));
-    }
-
-    private void looked(Optional<String> failure) {
-        seen.set(new Seen(seen.get().diagnosis(), false, failure));
-        judge(moment.snapshot().get());
-    }
-
     private void judge(DeploymentSnapshot now) {
         judged = Optional.of(now);
         sinceJudgedMicros = 0;
         moment.deployment().get().ifPresent(shown -> {
             Supplier<HealthJudge.Checked> checks =
-                    judge.checks(now, shown, moment.live().get());
+                    monitor.orElseThrow().judge().checks(now, shown, moment.live().get());
             checking.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
@@ -295,14 +265,9 @@ public final class HealthViewModel {
     }
 
     /** A server's own figure counts before the one that this computer has measured. */
-    private Map<Finding, Long> slowNodes() {
-        Map<Finding, Long> slow = blocked.found();
-        List<NodeId> told = Evidence.nodes(List.copyOf(slow.keySet()));
-        answers.slowness().forEach((node, slowness) -> {
-            if (!told.contains(node)) {
-                slow.put(new Finding.SlowNode(node, slowness.micros() / MICROS_PER_MILLI), slowness.lastMicros());
-            }
-        });
+    private Map<NodeId, Slowness> slowNodes() {
+        Map<NodeId, Slowness> slow = new TreeMap<>(answers.slowness());
+        slow.putAll(blocked.found());
         return slow;
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.views.moment;
 
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +37,6 @@ public final class AnswerTimes {
 
     /** A node that was slow stays on the list for so long: it is slow whenever a long command comes again. */
     private static final long REMEMBER_MICROS = 60_000_000;
-
-    /**
-     * That a node was slow.
-     *
-     * @param lastMicros when that was seen last, by the clock of the deployment
-     * @param micros time in which 95 % of its answers came, the longest of the last minute
-     */
-    public record Slowness(long lastMicros, long micros) {}
 
     private final MomentViewModel moment;
     private final Map<NodeId, Slowness> remembered = new TreeMap<>();

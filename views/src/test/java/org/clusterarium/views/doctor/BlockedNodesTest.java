@@ -2,6 +2,8 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
@@ -24,7 +26,7 @@ class BlockedNodesTest {
     @Test
     void aScriptThatBlocksANodeAgainAndAgainIsFoundWithItsLongestTime() {
         assertThat(found(ran("eval", 2, 200), ran("eval", 5, 650), ran("eval", 9, 300)))
-                .containsExactly(Map.entry(new Finding.SlowNode(node.id(), 650), 998_000_000L));
+                .containsExactly(Map.entry(node.id(), new Slowness(998_000_000L, 650_000)));
     }
 
     @Test
@@ -34,7 +36,7 @@ class BlockedNodesTest {
         }
     }
 
-    private Map<Finding, Long> found(SlowCommand... commands) {
+    private Map<NodeId, Slowness> found(SlowCommand... commands) {
         return BlockedNodes.found(new SlowLog(List.of(commands)), topology, NOW_SECONDS * 1_000_000);
     }
 

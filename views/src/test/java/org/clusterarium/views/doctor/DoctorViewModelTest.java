@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6382;
 
+import org.clusterarium.model.health.Monitor;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,8 +82,11 @@ class DoctorViewModelTest {
                 .filteredOn(line -> line.area() == Area.CONFIGURATION)
                 .singleElement()
                 .satisfies(line -> assertThat(line.condition()).isEqualTo(Condition.UNSEEN));
-        pulse(10 * HealthJudge.REST_MICROS);
-        assertThat(port.asked()).as("nothing has changed since").containsExactly("survey [KEYS]");
+        pulse(10 * Monitor.MIN_PAUSE_MICROS);
+        assertThat(port.asked()).as("nothing has changed since").containsExactly("survey []");
+
+        doctor.examine();
+        assertThat(port.asked()).as("keys are counted on request only").endsWith("survey [KEYS]");
     }
 
     @Test
@@ -143,7 +147,7 @@ class DoctorViewModelTest {
         moment.pulse(0);
         pulse(FRAME);
         assertThat(port.asked()).hasSize(1);
-        pulse(HealthJudge.REST_MICROS);
+        pulse(Monitor.MIN_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(2);
     }
 
@@ -151,14 +155,14 @@ class DoctorViewModelTest {
     @Test
     void whileSomethingIsWrongTheServersAreAskedAgain() {
         watch(sample);
-        pulse(2 * HealthJudge.AGAIN_MICROS);
+        pulse(2 * Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(port.asked()).as("all is well").hasSize(1);
 
         sample.setNow(SampleDeployment.FAIL);
         moment.pulse(0);
-        pulse(HealthJudge.REST_MICROS);
+        pulse(Monitor.MIN_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(2);
-        pulse(HealthJudge.AGAIN_MICROS);
+        pulse(Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(3);
     }
 
@@ -308,7 +312,7 @@ class DoctorViewModelTest {
         SampleDeployment recorded = new SampleDeployment(SampleDeployment.END);
         watch(recorded);
         moment.seek(SampleDeployment.FAIL + 2_000);
-        pulse(HealthJudge.REST_MICROS);
+        pulse(Monitor.MIN_PAUSE_MICROS);
 
         assertThat(report().cards())
                 .extracting(DoctorReport.Card::nodes)

@@ -2,6 +2,7 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.health.Monitor;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -131,17 +132,32 @@ class HealthViewModelTest {
     @Test
     void whatMayPassIsLookedAtAgainSoonAndAHealthyClusterSeldom() {
         watch(SampleDeployment.START);
-        health.pulse(HealthJudge.AGAIN_MICROS);
+        health.pulse(Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(1);
-        health.pulse(HealthJudge.CALM_MICROS);
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(2);
 
         port.showing(Damage.hole());
-        health.pulse(HealthJudge.CALM_MICROS);
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
         assertThat(state()).isEqualTo(HealthState.OUTAGE);
         port.showing(SampleOperations.survey(moment.snapshot().get()));
-        health.pulse(HealthJudge.AGAIN_MICROS);
+        health.pulse(Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(state()).isEqualTo(HealthState.HEALTHY);
+    }
+
+    @Test
+    void aRiskThatStaysIsSurveyedLessAndLessOften() {
+        watch(SampleDeployment.END);
+        port.showing(Damage.manyOpenSlots());
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
+        assertThat(state()).isEqualTo(HealthState.AT_RISK);
+        int before = port.asked().size();
+
+        for (int second = 0; second < 120; second++) {
+            health.pulse(1_000_000);
+        }
+
+        assertThat(port.asked().size() - before).isBetween(2, 4);
     }
 
     @Test
@@ -162,7 +178,7 @@ class HealthViewModelTest {
         watch(SampleDeployment.START);
         health.pulse(FRAME);
         assertThat(state()).isEqualTo(HealthState.HEALTHY);
-        health.pulse(HealthJudge.AGAIN_MICROS);
+        health.pulse(Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(2);
     }
 

@@ -57,6 +57,16 @@ public final class OperationJournals {
         return new OperationJournals(folder, complaints, Optional.of(journal));
     }
 
+    /** Returns a reader of the same folder that does not complain, for a thread that reads it again and again. */
+    OperationJournals quiet() {
+        return new OperationJournals(folder, complaint -> {});
+    }
+
+    /** The folder of the program's state, in which the folder of the journals lies. */
+    Path stateFolder() {
+        return folder.resolveSibling("");
+    }
+
     /** What {@link #unfinished} could not read the last time, and complained of. */
     public List<Path> unreadable() {
         return List.copyOf(unreadable);

@@ -68,6 +68,7 @@ public final class OperationService implements SessionWork {
     private final SessionAccess place;
     private final OperationContext context;
     private final OperationJournals journals;
+    private final SessionFiles files;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** An operation either goes on or is cancelled, not both at once. */
     private final Object turn = new Object();
@@ -81,6 +82,7 @@ public final class OperationService implements SessionWork {
         this.place = place;
         this.context = context;
         this.journals = journals;
+        files = new SessionFiles(place, journals);
     }
 
     /** On the servers of a session. Backups go to a folder beside that of the journals. */
@@ -103,7 +105,9 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
-        return async(() -> place.survey(measures, progress));
+        return async(() -> files.addTo(
+                place.survey(measures, progress),
+                known().filter(one -> !one.isOver()).isPresent()));
     }
 
     @Override
@@ -411,6 +415,7 @@ public final class OperationService implements SessionWork {
             running = null;
         }
         release(one);
+        files.note(one.state());
         place.guide().stopped(one.state());
         place.guide().refresh();
     }

@@ -1,5 +1,8 @@
 package org.clusterarium.app.servers.remote;
 
+import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import org.clusterarium.model.watch.SharedSurveys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,6 +81,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final RemoteAssembler assembler;
     private final ClusterSession cluster;
     private final SentinelWatch watch;
+    /** Replicas that answer, but that their master does not list. */
+    private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean watches = new AtomicBoolean();
     private final Optional<SessionWork> work;
     private final KeyService keys;
@@ -149,6 +155,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         Set<String> others = new LinkedHashSet<>();
         sentinels.all().forEach(one -> others.add(one.address().hostAndPort()));
         Set<NodeAddress> servers = new LinkedHashSet<>(seeds);
+        servers.addAll(unlisted);
         servers.removeIf(seed -> others.contains(seed.hostAndPort()));
         sentinels.servers().forEach(server -> servers.add(gateway.routes().reachable(server)));
         return List.copyOf(servers);
@@ -239,6 +246,14 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return cluster.metrics();
     }
 
+    /** How many commands each server has answered for this session since it was opened. */
+    public Map<NodeId, Long> ownCommands() {
+        return latest().topology().nodes().stream()
+                .collect(Collectors.toMap(
+                        ClusterNode::id,
+                        node -> gateway.watcher().own(routes().reachable(node.id(), node.address())).answered()));
+    }
+
     /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */
     public SlotSample countSlots() {
         return cluster.countSlots();
@@ -282,6 +297,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     @Override
     public Optional<Operations> operations() {
         return work.map(Operations.class::cast);
+    }
+
+    @Override
+    public Optional<SharedSurveys> surveys() {
+        return cluster.surveys();
     }
 
     @Override
@@ -418,6 +438,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         @Override
         public void reachedAt(AddressMap.Entry way) {
             assembler.learn(way);
+        }
+
+        @Override
+        public void alsoPoll(List<NodeAddress> replicas) {
+            unlisted.addAll(replicas);
         }
 
         @Override

@@ -203,7 +203,7 @@ public final class Inspector {
 
     private Details look(NodeObservation answer, ClusterTopology merged, SlotSet inQuestion, Set<Measure> measures) {
         NodeId id = answer.id().orElseThrow();
-        Map<String, String> configuration = configuration(answer.address());
+        Map<String, String> configuration = configuration(answer);
         SlotSet owned = merged.slotsOf(id);
 
         boolean isMaster = answer.self().filter(ClusterNode::isMaster).isPresent();
@@ -265,16 +265,11 @@ public final class Inspector {
         return isCounted && answer.info().keys() > counted;
     }
 
-    private Map<String, String> configuration(NodeAddress node) {
-        // one by one: servers before 7.0 take only one parameter, and one that is unknown gives nothing
-        List<NodeReply> replies = questions.ask(
-                node,
-                Stream.concat(ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
-                        .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
-                        .toList());
+    private Map<String, String> configuration(NodeObservation server) {
+        NodeAddress node = server.address();
         Map<String, String> configuration = new LinkedHashMap<>();
-        for (NodeReply reply : replies) {
-            if (reply.items().size() == 2) {
+        for (NodeReply reply : configGet(server)) {
+            if (reply.items().size() % 2 == 0) {
                 reply.fields().forEach((name, value) -> value.name().ifPresent(text -> configuration.put(name, text)));
             }
         }
@@ -299,6 +294,22 @@ public final class Inspector {
             configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.QUESTIONS)));
         }
         return configuration;
+    }
+
+    /** Servers before 7.0 take only one parameter at a time. So do some that only report a newer version. */
+    private List<NodeReply> configGet(NodeObservation server) {
+        List<String> parameters = Stream.concat(ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
+                .toList();
+        if (ReportedVersion.named(server.info().version()).filter(version -> version.isAtLeast(7, 0)).isPresent()) {
+            String[] words = Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
+            List<NodeReply> replies = questions.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
+            if (replies.stream().noneMatch(reply -> reply instanceof NodeReply.Failure error && !error.forbidsCommand())) {
+                return replies;
+            }
+        }
+        return questions.ask(
+                server.address(),
+                parameters.stream().map(parameter -> NodeCommand.of("CONFIG", "GET", parameter)).toList());
     }
 
     private static long number(String text) {

@@ -1,5 +1,6 @@
 package org.clusterarium.app.servers.watch;
 
+import org.clusterarium.model.watch.SharedSurveys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final TopologyPoller poller;
     private final SlotRounds slots;
     private final NodePolls polls;
+    private final SharedSurveys surveys = new SharedSurveys();
     private final NodeGauge vitals;
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
@@ -179,6 +181,11 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     @Override
     public Optional<Operations> operations() {
         return operations;
+    }
+
+    @Override
+    public Optional<SharedSurveys> surveys() {
+        return Optional.of(surveys);
     }
 
     /** Begins to poll. */

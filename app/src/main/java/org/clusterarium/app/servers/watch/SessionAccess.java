@@ -54,6 +54,9 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         /** Something has changed: look again now. Never blocks. */
         void refresh();
 
+        /** Adds replicas to the polls that their master does not list, by their reachable addresses. */
+        default void alsoPoll(List<NodeAddress> replicas) {}
+
         /** Hears of an operation that has ended or stands still. Never blocks. */
         default void stopped(OperationState operation) {}
     }

@@ -1,0 +1,103 @@
+package org.clusterarium.model.health;
+
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.plan.FixPlanner;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.topology.NodeId;
+import java.util.Optional;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.plan.StoredFacts;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+
+/**
+ * All that a verdict about a deployment may rest on. The command line, the window and the collector fill in what they have, and {@link HealthRules} judges
+ * it. A part that is left out is not checked. Not thread-safe.
+ */
+public final class HealthEvidence {
+    final Optional<ClusterObservation> servers;
+    final SentinelReports sentinels;
+    Optional<ClusterObservation> earlier = Optional.empty();
+    StoredFacts stored = StoredFacts.NONE;
+    List<Trouble> troubles = List.of();
+    AddressMap routes = AddressMap.EMPTY;
+    List<Finding> strayKeys = List.of();
+    Map<NodeId, String> unwritableFiles = Map.of();
+    Optional<Polled> polled = Optional.empty();
+    boolean wantsAdvice;
+
+    /**
+     * What only a program knows that polls all the time.
+     *
+     * @param isOnePicture whether a recording has one picture in place of the view of each node
+     */
+    record Polled(DeploymentSnapshot now, Timeline timeline, boolean isOnePicture) {}
+
+    /**
+     * @param servers what the servers say; empty if none answers
+     * @param sentinels what the Sentinels say; empty if there are none
+     */
+    public HealthEvidence(Optional<ClusterObservation> servers, SentinelReports sentinels) {
+        this.servers = servers;
+        this.sentinels = sentinels;
+    }
+
+    /** Adds the evidence of a few seconds ago, which shows full syncs that start again. */
+    public HealthEvidence after(HealthEvidence before) {
+        earlier = before.servers;
+        return this;
+    }
+
+    /** Adds unfinished operations and replicas that were seen earlier. */
+    public HealthEvidence with(StoredFacts facts) {
+        stored = facts;
+        return this;
+    }
+
+    /**
+     * Adds why servers could not be asked.
+     *
+     * @param reachedBy the addresses at which the servers are reached, as the troubles name them
+     */
+    public HealthEvidence withTroubles(List<Trouble> all, AddressMap reachedBy) {
+        troubles = List.copyOf(all);
+        routes = reachedBy;
+        return this;
+    }
+
+    /** Adds the stray keys that a survey has counted, and asks for advice on settings. */
+    public HealthEvidence deepened(ClusterSurvey counted) {
+        strayKeys = counted.picture().topology().has(Capability.SLOTS)
+                ? FixPlanner.strayKeys(counted.observation(), counted.holdings())
+                : List.of();
+        wantsAdvice = true;
+        return this;
+    }
+
+    /** Adds the error with which each of these Sentinels has answered SENTINEL FLUSHCONFIG. */
+    public HealthEvidence withUnwritableFiles(Map<NodeId, String> errors) {
+        unwritableFiles = new LinkedHashMap<>(errors);
+        return this;
+    }
+
+    /** The servers as the polls or their own views show them; empty if none is known. */
+    ClusterTopology topology() {
+        return polled.map(known -> known.now().topology())
+                .or(() -> servers.map(known -> MergedView.of(known.views())))
+                .orElseGet(() -> {
+                    List<NodeView> views = SentinelViews.of(sentinels);
+                    return views.isEmpty() ? ClusterTopology.EMPTY : MergedView.of(views);
+                });
+    }
+}

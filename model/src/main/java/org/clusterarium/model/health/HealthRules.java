@@ -1,0 +1,101 @@
+package org.clusterarium.model.health;
+
+import java.util.ArrayList;
+import org.clusterarium.model.check.BestPracticeCheck;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.HealthCheck;
+import org.clusterarium.model.trace.LastingFaults;
+import java.util.List;
+import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerFinding;
+import java.util.Set;
+import org.clusterarium.model.check.SnapshotCheck;
+import org.clusterarium.model.trace.SplitBrain;
+import org.clusterarium.model.trace.Timeline;
+import java.util.TreeSet;
+import org.clusterarium.model.check.WriteCheck;
+
+/** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
+public final class HealthRules {
+    private HealthRules() {}
+
+    /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
+    public static List<Finding> findings(HealthEvidence evidence) {
+        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
+                ofServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
+        evidence.polled.ifPresent(polled -> refine(findings, polled));
+        findings.addAll(ofFiles(evidence));
+        findings.addAll(evidence.strayKeys);
+        if (evidence.wantsAdvice) {
+            evidence.servers.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
+        }
+        return findings;
+    }
+
+    private static List<Finding> ofServers(HealthEvidence evidence) {
+        List<Finding> findings = evidence.polled
+                .map(polled -> SnapshotCheck.check(polled.now(), evidence.servers))
+                .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels));
+        return evidence.earlier
+                .flatMap(earlier -> evidence.servers.map(now -> Progress.judge(findings, earlier, now)))
+                .orElse(findings);
+    }
+
+    private static List<Finding> ofFiles(HealthEvidence evidence) {
+        List<Finding> findings = new ArrayList<>();
+        evidence.stored
+                .operations()
+                .forEach(open -> findings.add(new Finding.OperationUnfinished(open.fileName(), open.isInUse())));
+        evidence.stored.missingReplicas().stream()
+                .filter(address -> !isPolled(address, evidence))
+                .forEach(address -> findings.add(new ServerFinding.ReplicaMissing(address)));
+        evidence.unwritableFiles.forEach(
+                (sentinel, error) -> findings.add(new SentinelFinding.FileUnwritable(sentinel, error)));
+        return findings;
+    }
+
+    /** The polls remember a replica that they have seen, and report its death themselves. */
+    private static boolean isPolled(String address, HealthEvidence evidence) {
+        return evidence.polled.stream()
+                .flatMap(polled -> polled.now().topology().nodes().stream())
+                .map(node -> evidence.routes.reachable(node.id(), node.address()))
+                .anyMatch(reachable -> reachable.hostAndPort().equals(address));
+    }
+
+    private static void refine(List<Finding> findings, HealthEvidence.Polled polled) {
+        // what it owned tells more than that it is down
+        findings.removeIf(finding -> finding instanceof Finding.NodeFailed down
+                && findings.stream()
+                        .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
+                                && lost.owner().equals(down.node())));
+        findings.replaceAll(finding -> refined(finding, polled));
+        addCut(findings, polled.now(), polled.timeline());
+    }
+
+    private static Finding refined(Finding finding, HealthEvidence.Polled polled) {
+        return switch (finding) {
+            // one picture does not tell who reported a failure
+            case Finding.NodeFailed down when polled.isOnePicture() -> new Finding.NodeFailed(down.node(), List.of());
+            // a master that has restarted does not remember its replica, and a replay has no survey
+            case Finding.SeveralMasters several when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
+                new Finding.SplitMasters(
+                        several.masters().stream().filter(polled.now()::answers).toList());
+            // the last survey is seconds old, and the picture counts the silence itself
+            case ServerFinding.MasterSilent silent ->
+                new ServerFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
+            default -> finding;
+        };
+    }
+
+    /** A lab knows of its cut before its nodes do. They then call nodes down that are only on the other side. */
+    private static void addCut(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
+        Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
+        if (!hosts.isEmpty()) {
+            findings.removeIf(finding -> finding instanceof Finding.NodeFailed down && now.answers(down.node())
+                    || finding instanceof Finding.NodeSuspected suspected && now.answers(suspected.node()));
+            findings.addFirst(new ServerFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
+        }
+    }
+}

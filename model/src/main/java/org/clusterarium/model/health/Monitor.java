@@ -1,0 +1,176 @@
+package org.clusterarium.model.health;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import java.util.concurrent.Executor;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.check.Finding;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.watch.SharedSurveys;
+import org.clusterarium.model.check.SnapshotCheck;
+import org.clusterarium.model.check.Health.HealthState;
+
+/**
+ * Decides when the servers of one deployment are surveyed, and hands each result to its {@link HealthJudge}. The window and the collector follow this one
+ * schedule. A survey that another monitor of the deployment has begun counts as its own. It has no clock and no thread, and no method blocks. Not thread-safe.
+ */
+public final class Monitor {
+    /** The pause between two surveys while the servers change, in microseconds of wall time. */
+    public static final long MIN_PAUSE_MICROS = 3_000_000;
+
+    /** The pause while something is wrong, in microseconds. It doubles while a risk stays as it is. */
+    public static final long TROUBLE_PAUSE_MICROS = 5_000_000;
+
+    /** The pause while all is well, in microseconds. Settings change without a sign. */
+    public static final long CALM_PAUSE_MICROS = 60_000_000;
+
+    /** A user who has repaired a setting waits no longer than this for the finding to go. */
+    private static final long MAX_ATTENDED_PAUSE_MICROS = 15_000_000;
+
+    private final Deployment deployment;
+    private final SharedSurveys shared;
+    private final Executor analysis;
+    private final HealthJudge judge = new HealthJudge();
+
+    private Optional<SharedSurveys.Run> followed;
+    private Optional<CompletableFuture<Examination>> pending = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private List<Finding> strayKeys = List.of();
+    private long sinceSurveyMicros;
+    private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
+    private boolean hasSeenServers;
+
+    /** @param analysis plans the repairs of a survey, which takes a while for hundreds of nodes */
+    public Monitor(Deployment deployment, Executor analysis) {
+        this.deployment = deployment;
+        this.analysis = analysis;
+        shared = deployment.surveys().orElseGet(SharedSurveys::new);
+        // a survey that has ended may be a minute old
+        followed = shared.latest().filter(run -> run.result().isDone());
+    }
+
+    /** Judges snapshots together with the latest survey. */
+    public HealthJudge judge() {
+        return judge;
+    }
+
+    /** Whether the result of a survey is awaited. */
+    public boolean isSurveying() {
+        return pending.isPresent();
+    }
+
+    /** Why the last survey has failed; empty if it has not, and while the next one runs. */
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    /** Whether a survey has ended that began while servers answered. */
+    public boolean hasSeenServers() {
+        return hasSeenServers;
+    }
+
+    /** Forgets the latest survey, because an operation begins or ends. The next one is due at once. */
+    public void forgetSurvey() {
+        judge.forgetLook();
+        failure = Optional.empty();
+    }
+
+    /**
+     * Begins a survey if one is due, and takes the result of one that has ended.
+     *
+     * @param elapsedMicros wall time since the last call
+     * @param now the latest snapshot
+     * @param state the latest verdict
+     * @param isAttended whether a user sees the findings. Simulations are surveyed only then
+     * @return whether a survey has ended, so that a new verdict is due
+     */
+    public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
+        sinceSurveyMicros += elapsedMicros;
+        if (takeResult()) {
+            return true;
+        }
+        if (pending.isEmpty() && shared.latest().isPresent() && !shared.latest().equals(followed)) {
+            follow(shared.latest().orElseThrow());
+        } else if (pending.isEmpty() && isDue(now, state, isAttended)) {
+            start(now, !strayKeys.isEmpty());
+        }
+        return takeResult();
+    }
+
+    /** Begins a survey that also counts the keys of all slots. That takes one command for each slot, so only a user may ask for it. */
+    public void countKeys(DeploymentSnapshot now) {
+        start(now, true);
+    }
+
+    private void start(DeploymentSnapshot now, boolean countsKeys) {
+        deployment.operations().ifPresent(servers -> follow(shared.start(servers, now, countsKeys)));
+    }
+
+    private void follow(SharedSurveys.Run run) {
+        boolean isUnchanged = judge.isUpToDate(run.then());
+        riskPauseMicros = isUnchanged ? Math.min(CALM_PAUSE_MICROS, 2 * riskPauseMicros) : TROUBLE_PAUSE_MICROS;
+        List<Finding> known = strayKeys;
+        followed = Optional.of(run);
+        pending = Optional.of(
+                run.result().thenApplyAsync(survey -> Examination.of(survey, run.countsKeys(), known), analysis));
+        failure = Optional.empty();
+        sinceSurveyMicros = 0;
+    }
+
+    private boolean takeResult() {
+        CompletableFuture<Examination> ended = pending.filter(CompletableFuture::isDone).orElse(null);
+        if (ended == null) {
+            return false;
+        }
+        pending = Optional.empty();
+        DeploymentSnapshot then = followed.orElseThrow().then();
+        hasSeenServers |= isAnswering(then);
+        try {
+            judge.looked(then, ended.join());
+            strayKeys = ended.join().strayKeys();
+        } catch (CompletionException | CancellationException failed) {
+            failure = Optional.of(Failures.message(failed));
+        }
+        return true;
+    }
+
+    private boolean isDue(DeploymentSnapshot now, HealthState state, boolean isAttended) {
+        if (deployment.clock().isPresent() && !isAttended) {
+            return false;
+        }
+        boolean isFirst = judge.latest().isEmpty() && failure.isEmpty() || !hasSeenServers && isAnswering(now);
+        return isFirst || sinceSurveyMicros >= MIN_PAUSE_MICROS && sinceSurveyMicros >= pauseMicros(now, state, isAttended);
+    }
+
+    private long pauseMicros(DeploymentSnapshot now, HealthState state, boolean isAttended) {
+        if (!judge.isUpToDate(now)) {
+            return MIN_PAUSE_MICROS;
+        } else if (isMigrating()) {
+            return TROUBLE_PAUSE_MICROS;
+        }
+        return switch (state) {
+            case HEALTHY -> CALM_PAUSE_MICROS;
+            // each survey counts known stray keys again
+            case AT_RISK -> !strayKeys.isEmpty() ? CALM_PAUSE_MICROS : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
+            case OUTAGE, UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
+        };
+    }
+
+    /** A migration can make its source read-only at any time, also from another process. Only a survey shows that. */
+    private boolean isMigrating() {
+        return deployment.remote().filter(RemoteConnection::isMigrating).isPresent()
+                || judge.latest().stream()
+                        .flatMap(last -> last.survey().observation().facts().values().stream())
+                        .anyMatch(facts -> facts.copies().hasReader());
+    }
+
+    /** Whether any server answers. */
+    public static boolean isAnswering(DeploymentSnapshot now) {
+        return !now.nodes().isEmpty() && !SnapshotCheck.isSilent(now);
+    }
+}

@@ -1,0 +1,25 @@
+package org.clusterarium.model.plan;
+
+import java.util.List;
+
+/**
+ * What the files of this program know about a deployment, and its servers cannot tell.
+ *
+ * @param operations that were begun on these servers and have not ended, the newest first
+ * @param missingReplicas {@code host:port} of replicas outside a cluster that were seen earlier and do not answer now
+ */
+public record StoredFacts(List<OpenJournal> operations, List<String> missingReplicas) {
+    public static final StoredFacts NONE = new StoredFacts(List.of(), List.of());
+
+    public StoredFacts {
+        operations = List.copyOf(operations);
+        missingReplicas = List.copyOf(missingReplicas);
+    }
+
+    /**
+     * The journal of an operation that has not ended.
+     *
+     * @param isInUse whether a process still works on the operation
+     */
+    public record OpenJournal(String fileName, boolean isInUse) {}
+}

@@ -1,0 +1,35 @@
+package org.clusterarium.model.watch;
+
+import org.clusterarium.model.plan.ClusterSurvey;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.operation.Operations;
+import java.util.Optional;
+import java.util.Set;
+
+/** The latest survey of one deployment. All monitors of the deployment share it, so a second monitor costs the servers nothing. Thread-safe. */
+public final class SharedSurveys {
+    private volatile Optional<Run> latest = Optional.empty();
+
+    /**
+     * One survey, running or over.
+     *
+     * @param then the snapshot at its start
+     * @param countsKeys whether it counts the keys of all slots
+     */
+    public record Run(DeploymentSnapshot then, boolean countsKeys, CompletableFuture<ClusterSurvey> result) {}
+
+    /** Empty before the first survey has begun. */
+    public Optional<Run> latest() {
+        return latest;
+    }
+
+    /** Begins a survey. Never blocks. */
+    public Run start(Operations servers, DeploymentSnapshot now, boolean countsKeys) {
+        Set<Measure> measures = countsKeys ? Set.of(Measure.KEYS) : Set.of();
+        Run run = new Run(now, countsKeys, servers.survey(measures).toCompletableFuture());
+        latest = Optional.of(run);
+        return run;
+    }
+}
