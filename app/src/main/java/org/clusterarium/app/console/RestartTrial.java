@@ -1,5 +1,6 @@
 package org.clusterarium.app.console;
 
+import org.clusterarium.app.operation.VirtualStepTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,32 +52,24 @@ import org.clusterarium.simulator.virtual.VirtualLab;
  * A rolling restart in virtual time: a plan for maintenance, carried out by the runner that works on real servers. Instead of a person it
  * shuts each node down that is handed over, and starts it again.
  */
-public final class RestartTrial implements StepTime, OperationListener {
+public final class RestartTrial implements OperationListener {
     private static final long SECOND = 1_000_000;
     /** For so long a node is away during a restart. */
     private static final long AWAY = 2 * SECOND;
-    /** Of one step; the longest patience of a step is shorter. */
-    private static final long LONGEST_WAIT = 1_000 * SECOND;
-
     private static final long VERIFICATION = 2 * SECOND;
-    private static final int NANOS_PER_MICRO = 1_000;
 
     private final VirtualLab lab;
-    private final PriorityQueue<Alarm> alarms =
-            new PriorityQueue<>(Comparator.comparingLong(Alarm::atMicros).thenComparingLong(Alarm::number));
+    private final VirtualStepTime time;
     private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
-    private long number;
     private int handedOver = -1;
     private Runnable onReturn = () -> {};
-
-    /** Something to do later; of those at the same moment the first goes first. */
-    private record Alarm(long atMicros, long number, Runnable task) {}
 
     private final Optional<Plan> staged;
 
     private RestartTrial(Scenario scenario, Optional<Plan> staged) {
         this.staged = staged;
         lab = VirtualLab.form(new VirtualLab.Options("restart", scenario));
+        time = new VirtualStepTime(lab);
         lab.latest().topology().nodes().forEach(node -> addresses.put(node.id(), node.address()));
     }
 
@@ -153,7 +146,7 @@ public final class RestartTrial implements StepTime, OperationListener {
                     throw new IOException("The data of a simulated node cannot be downloaded.");
                 },
                 folder,
-                this);
+                time);
     }
 
     private static Plan plan(DeploymentSnapshot shown) {
@@ -185,7 +178,7 @@ public final class RestartTrial implements StepTime, OperationListener {
                     if (step.step() instanceof PlanStep.HandOver(String host, List<NodeId> nodes)) {
                         handedOver = step.number();
                         nodes.forEach(node -> lab.gateway().send(addressOf(node), NodeCommand.of("SHUTDOWN")));
-                        at(AWAY, () -> comeBack(nodes));
+                        time.at(AWAY, () -> comeBack(nodes));
                     }
                 });
     }
@@ -203,47 +196,7 @@ public final class RestartTrial implements StepTime, OperationListener {
             onReturn.run();
         } else {
             // it still waits for its replicas, or writes its data
-            at(SECOND, () -> comeBack(nodes));
+            time.at(SECOND, () -> comeBack(nodes));
         }
-    }
-
-    private void at(long microsFromNow, Runnable task) {
-        alarms.add(new Alarm(lab.nowMicros() + microsFromNow, number++, task));
-    }
-
-    @Override
-    public long nanoTime() {
-        return lab.nowMicros() * NANOS_PER_MICRO;
-    }
-
-    @Override
-    public void after(long nanos, Runnable task) {
-        at(nanos / NANOS_PER_MICRO, task);
-    }
-
-    @Override
-    public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
-        after(millis * NANOS_PER_MICRO * NANOS_PER_MICRO, () -> answer.complete(otherwise));
-        return answer;
-    }
-
-    @Override
-    public Runnable next(BlockingQueue<Runnable> inbox) {
-        long deadline = lab.nowMicros() + LONGEST_WAIT;
-        while (inbox.isEmpty()) {
-            Alarm first = alarms.peek();
-            long until = first == null ? deadline : Math.min(deadline, first.atMicros());
-            lab.runTowards(unused -> !inbox.isEmpty(), Math.max(0, until - lab.nowMicros()));
-            // all that happens at this moment is over before anything comes from outside, as when it is repeated
-            lab.runFor(0);
-            while (first != null && first.atMicros() <= lab.nowMicros()) {
-                alarms.remove().task().run();
-                first = alarms.peek();
-            }
-            if (lab.nowMicros() >= deadline) {
-                throw new IllegalStateException("The rolling restart stands still");
-            }
-        }
-        return inbox.remove();
     }
 }
