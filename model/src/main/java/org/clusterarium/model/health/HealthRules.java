@@ -65,11 +65,6 @@ public final class HealthRules {
     }
 
     private static void refine(List<Finding> findings, HealthEvidence.Polled polled) {
-        // what it owned tells more than that it is down
-        findings.removeIf(finding -> finding instanceof Finding.NodeFailed down
-                && findings.stream()
-                        .anyMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
-                                && lost.owner().equals(down.node())));
         findings.replaceAll(finding -> refined(finding, polled));
         addCut(findings, polled.now(), polled.timeline());
     }

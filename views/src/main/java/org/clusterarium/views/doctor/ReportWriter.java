@@ -57,7 +57,7 @@ final class ReportWriter {
         boolean repairs =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
-        words.together(standing.health().findings())
+        words.together(withoutRepetition(standing.health().findings()))
                 .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, repairs)));
         List<Accepted> accepted = new ArrayList<>();
         words.together(standing.health().accepted()).forEach((alike, what) -> {
@@ -86,6 +86,16 @@ final class ReportWriter {
                         .map(reasons::of)
                         .toList(),
                 repairs);
+    }
+
+    /** The card about the slots of a failed master also says that it is down. */
+    private static List<Finding> withoutRepetition(List<Finding> all) {
+        return all.stream()
+                .filter(finding -> !(finding instanceof Finding.NodeFailed down)
+                        || all.stream()
+                                .noneMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
+                                        && lost.owner().equals(down.node())))
+                .toList();
     }
 
     private Card card(

@@ -18,6 +18,8 @@ import org.clusterarium.app.operation.OperationContext;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
 import org.clusterarium.app.operation.step.Step;
+import org.clusterarium.app.operation.step.RunningStep;
+import org.clusterarium.app.operation.step.StepProgress;
 import org.clusterarium.app.operation.step.StepContext;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ReadBack;
@@ -48,7 +50,7 @@ public final class OperationRunner {
     private final OperationListener listener;
     private final StepContext context;
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
-    private final Map<Integer, Step> running = new TreeMap<>();
+    private final Map<Integer, RunningStep> running = new TreeMap<>();
 
     private final Map<Integer, ReadBack> readBacks = new TreeMap<>();
 
@@ -201,7 +203,7 @@ public final class OperationRunner {
 
     /** A person has done with the host that was handed over. Safe to call from any thread; does nothing when none was. */
     public void proceed() {
-        inbox.add(() -> running.values().forEach(Step::proceed));
+        inbox.add(() -> running.values().forEach(RunningStep::proceed));
     }
 
     /** From now on, until another is chosen. Safe to call from any thread. */
@@ -231,8 +233,8 @@ public final class OperationRunner {
     }
 
     private void stopRunning() {
-        running.values().forEach(Step::stop);
-        // a step that waits for a person has sent nothing, so that no answer would wake this thread
+        running.values().forEach(RunningStep::stop);
+        // a pipeline that waits for its pace has sent nothing, so that no answer would wake this thread
         inbox.add(() -> {});
     }
 
@@ -288,7 +290,6 @@ public final class OperationRunner {
 
     private void start(int number, PlanStep planned) {
         context.follow(state, inbox::add);
-        Step step = Step.of(context, planned);
         if (!(planned instanceof PlanStep.MoveSlots)) {
             readBacks.put(
                     number,
@@ -300,8 +301,7 @@ public final class OperationRunner {
                             context.now(),
                             planned));
         }
-        step.begin();
-        running.put(number, step);
+        running.put(number, RunningStep.start(context, Step.of(context, planned)));
     }
 
     /** Empty if recovery has found the step done. */
@@ -328,9 +328,9 @@ public final class OperationRunner {
         }
         // numbers, not entries: those of a TreeMap take over others' contents when one is removed
         for (int number : new ArrayList<>(running.keySet())) {
-            Step step = Objects.requireNonNull(running.get(number));
+            RunningStep step = Objects.requireNonNull(running.get(number));
             step.send();
-            step.takeNotes().forEach(this::note);
+            step.progress().takeNotes().forEach(this::note);
             if (step.isFinished()) {
                 running.remove(number);
                 finish(number, step);
@@ -339,16 +339,17 @@ public final class OperationRunner {
         context.sendKeys();
     }
 
-    private void finish(int number, Step step) {
-        doneSlots += step.doneSlots();
-        partly.merge(number, step.doneSlots(), Integer::sum);
-        movedKeys += step.movedKeys();
-        foundKeys += step.foundKeys();
-        step.openChecks().forEach(check -> openChecks.put(check, number));
-        step.verifications().forEach(result -> verified(number, result));
+    private void finish(int number, RunningStep step) {
+        StepProgress done = step.progress();
+        doneSlots += done.doneSlots();
+        partly.merge(number, done.doneSlots(), Integer::sum);
+        movedKeys += done.movedKeys();
+        foundKeys += done.foundKeys();
+        done.openChecks().forEach(check -> openChecks.put(check, number));
+        done.verifications().forEach(result -> verified(number, result));
         Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
                 .filter(any -> step.isComplete())
-                .map(check -> check.check(step.movedKeys()));
+                .map(check -> check.check(done.movedKeys()));
         if (readBack.isPresent() && readBack.get().outcome() == Verification.Outcome.FAILED) {
             note(new OperationEvent.Failed(number, readBack.get().what()));
         } else if (step.isComplete()) {
@@ -377,9 +378,9 @@ public final class OperationRunner {
         boolean waits = false;
         double travelling = 0;
         Optional<Reason> awaited = Optional.empty();
-        for (Map.Entry<Integer, Step> one : running.entrySet()) {
-            Step step = one.getValue();
-            awaited = awaited.or(step::awaited);
+        for (Map.Entry<Integer, RunningStep> one : running.entrySet()) {
+            StepProgress step = one.getValue().progress();
+            awaited = awaited.or(one.getValue()::awaited);
             slots += step.doneSlots();
             byStep.merge(one.getKey(), step.doneSlots(), Integer::sum);
             keys += step.movedKeys();

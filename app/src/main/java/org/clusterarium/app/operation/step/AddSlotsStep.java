@@ -8,8 +8,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** {@link PlanStep.AddSlots}. Slots that the node has already are left out; slots of others are refused by it. */
 final class AddSlotsStep extends SlotTableStep {
-    AddSlotsStep(StepContext context, PlanStep.AddSlots step) {
-        super(context, step.node(), step.slots());
+    AddSlotsStep(PlanStep.AddSlots step) {
+        super(step.node(), step.slots());
     }
 
     @Override

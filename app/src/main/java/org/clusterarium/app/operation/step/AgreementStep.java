@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.step;
 
+import java.util.Collections;
+import java.time.Duration;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,33 +33,35 @@ import org.clusterarium.model.topology.SlotSet;
  * serve. Newcomers that were never in a cluster are introduced to nodes that have not heard of them, because gossip alone takes seconds. Others meet their
  * contact again and again and leave the rest to gossip: after CLUSTER FORGET, nodes that are told to meet from both sides accept each other for a moment.
  */
-final class AgreementStep extends NodeStep {
+final class AgreementStep implements Step {
     /** The bus usually needs a few milliseconds. */
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SILENCE_SECONDS = 10;
 
     /** Longer than the minute in which a node refuses one that it was told to forget. */
-    static final long PATIENCE_SECONDS = 90;
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** After so long no message of the bus can still be on its way. */
-    private static final long LOST_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long LOST_MILLIS = 300;
 
-    private static final long INTRODUCE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long INTRODUCE_AGAIN_MILLIS = 1_000;
+
     /** A node that takes longer to be accepted was refused. */
     private static final long REFUSAL_SECONDS = 3;
+
     /**
      * Nodes that refuse another accept it for a moment when it meets them, up to three seconds on a busy machine. Then a PING of another node that refuses it
      * tells them again (seen on Valkey 9.1 and redis 7.0). PINGs come at least every half node timeout, 7.5 s by default.
      */
-    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration LASTING = Duration.ofSeconds(10);
 
     /** At once; in large clusters gossip does the rest. */
     private static final int MOST_INTRODUCTIONS = 64;
 
     static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
 
+    private final StepContext context;
     private final List<NodeId> nodes;
     private final List<NodeId> departed;
     private final Set<NodeId> fresh;
@@ -70,18 +75,17 @@ final class AgreementStep extends NodeStep {
     /** Dead nodes whose slots may stay without a living owner. */
     private final List<NodeId> givenUp;
 
-    private final long began = context().time().nanoTime();
-    private long pauseNanos = FIRST_PAUSE_NANOS;
-    private long introducedNanos = began - INTRODUCE_AGAIN_NANOS;
     /** Whether a newcomer that gets slots may have been removed before. */
     private final boolean mayBeRefused;
 
-    private long refusedNanos;
-    private Optional<Reason> missing = Optional.empty();
+    /** When the nodes were last introduced to each other, since the step began. */
+    private long introducedMillis = -INTRODUCE_AGAIN_MILLIS;
+
+    private Optional<Reason> lastMissing = Optional.empty();
 
     /** Waits for what the whole plan brings about. */
     AgreementStep(StepContext context) {
-        super(context);
+        this.context = context;
         departed = context.departed();
         nodes = context.routes().nodesBut(departed);
         fresh = context.fresh;
@@ -100,7 +104,6 @@ final class AgreementStep extends NodeStep {
                 .filter(node -> givesUp && !departed.contains(node))
                 .toList();
         mayBeRefused = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
-        refusedNanos = mayBeRefused ? began : began - LASTING_NANOS;
     }
 
     @Override
@@ -109,40 +112,59 @@ final class AgreementStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        List<Question> questions = Stream.of(VIEW, STATE)
-                .flatMap(command -> nodes.stream().map(node -> new Question(addressOf(node), command)))
-                .toList();
-        askPatiently(
-                questions,
-                replies -> heard(replies.subList(0, nodes.size()), replies.subList(nodes.size(), 2 * nodes.size())));
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Deadline lasting = io.deadline(mayBeRefused ? LASTING : Duration.ZERO);
+        Duration pause = FIRST_PAUSE;
+        while (true) {
+            Poll poll = poll(io);
+            if (!poll.agreement().strangers().isEmpty() && (mayBeRefused || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
+                lasting = io.deadline(LASTING);
+            }
+            if (poll.missing().isEmpty() && lasting.isOver()) {
+                // accepted for good: the wait after the moves need not make sure of it again
+                fresh.addAll(contacts.keySet());
+                io.askAll(correctionsOfReplicas(poll.views()));
+                return;
+            } else if (poll.missing().isEmpty()) {
+                io.sleep(StepIo.POLL_INTERVAL);
+            } else if (poll.agreement().isHopeless()) {
+                throw new RefusedException(poll.missing().get());
+            } else {
+                help(poll, io.elapsed().toMillis());
+                deadline.retry(pause, poll.missing().get());
+                pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
+            }
+        }
     }
 
-    private void heard(List<NodeReply> told, List<NodeReply> states) {
-        List<NodeView> views =
-                ServerQuery.views(told).stream().map(this::withoutGivenUp).toList();
-        Agreement agreement = Agreement.of(views, expected(views), departed);
-        Optional<Reason> found = agreement.missing().or(() -> notServing(views, states));
-        missing = found.or(() -> missing);
-        if (!agreement.strangers().isEmpty() && (mayBeRefused || seconds() >= REFUSAL_SECONDS)) {
-            refusedNanos = context().time().nanoTime();
+    /** @param missing why the nodes do not agree or serve yet; empty if they do */
+    private record Poll(List<NodeView> views, Agreement agreement, Optional<Reason> missing) {}
+
+    private Poll poll(StepIo io) {
+        List<NodeReply> replies = io.askWithTimeout(Stream.of(ServerQuery.VIEW, STATE)
+                .flatMap(command -> nodes.stream().map(node -> new Question(context.addressOf(node), command)))
+                .toList());
+        long seconds = io.elapsed().toSeconds();
+        List<NodeView> views = ServerQuery.views(replies.subList(0, nodes.size())).stream().map(this::withoutGivenUp).toList();
+        Agreement agreement = Agreement.of(views, expected(views, seconds), departed);
+        Optional<Reason> missing = agreement.missing().or(() -> notServing(views, replies.subList(nodes.size(), replies.size())));
+        lastMissing = missing.or(() -> lastMissing);
+        io.progress().awaited = lastMissing
+                .filter(reason -> seconds >= (reason.what() == PlanObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
+                .map(reason -> Agreement.inTime(reason, seconds));
+        return new Poll(views, agreement, missing);
+    }
+
+    /** Sends what speeds the agreement up, and waits for no reply. */
+    private void help(Poll poll, long elapsedMillis) {
+        forgetAgain(poll.views());
+        if (elapsedMillis - introducedMillis >= INTRODUCE_AGAIN_MILLIS) {
+            introducedMillis = elapsedMillis;
+            introduce(poll.agreement().strangers());
         }
-        if (found.isEmpty() && context().time().nanoTime() - refusedNanos < LASTING_NANOS) {
-            later(this::begin);
-        } else if (found.isEmpty()) {
-            // accepted for good: the wait after the moves need not make sure of it again
-            fresh.addAll(contacts.keySet());
-            askAll(correctionsOfReplicas(views), replies -> complete());
-        } else if (agreement.isHopeless()) {
-            fail(found.get());
-        } else {
-            forgetAgain(views);
-            introduce(agreement.strangers());
-            if (context().time().nanoTime() - began > LOST_NANOS) {
-                tellAgain(views);
-            }
-            laterWithin(PATIENCE_SECONDS, pauseNanos, this::begin, found.get());
-            pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
+        if (elapsedMillis > LOST_MILLIS) {
+            tellAgain(poll.views());
         }
     }
 
@@ -152,7 +174,7 @@ final class AgreementStep extends NodeStep {
                 .filter(repair -> !departed.contains(repair.master()))
                 .filter(repair ->
                         views.stream().anyMatch(view -> view.observer().equals(repair.node())))
-                .map(repair -> new Question(addressOf(repair.node()), ReplicateStep.command(repair.master())))
+                .map(repair -> new Question(context.addressOf(repair.node()), ReplicateStep.command(repair.master())))
                 .toList();
     }
 
@@ -164,8 +186,8 @@ final class AgreementStep extends NodeStep {
     }
 
     /** A node that we cannot reach is no obstacle after a while, unless it may refuse a newcomer without our noticing. */
-    private List<NodeId> expected(List<NodeView> views) {
-        if (!contacts.isEmpty() || seconds() < SILENCE_SECONDS) {
+    private List<NodeId> expected(List<NodeView> views, long seconds) {
+        if (!contacts.isEmpty() || seconds < SILENCE_SECONDS) {
             return nodes;
         }
         return views.stream().map(NodeView::observer).toList();
@@ -192,31 +214,26 @@ final class AgreementStep extends NodeStep {
         for (NodeId node : departed) {
             views.stream()
                     .filter(view -> !view.observer().equals(node) && Membership.isListed(view.topology(), node))
-                    .forEach(view -> context().gateway().send(addressOf(view.observer()), ForgetStep.command(node)));
+                    .forEach(view -> context.gateway().send(context.addressOf(view.observer()), ForgetStep.command(node)));
         }
     }
 
     private void introduce(List<Membership.Gap> strangers) {
-        long now = context().time().nanoTime();
-        if (now - introducedNanos < INTRODUCE_AGAIN_NANOS) {
-            return;
-        }
-        introducedNanos = now;
         strangers.stream()
                 .flatMap(gap -> gap.with().stream()
                         .filter(nodes::contains)
                         .flatMap(other -> meeting(gap.node(), other).stream()))
                 .limit(MOST_INTRODUCTIONS)
-                .forEach(meeting -> context().gateway().send(meeting.node(), meeting.command()));
+                .forEach(meeting -> context.gateway().send(meeting.node(), meeting.command()));
     }
 
     /** In the direction of the plan: a repair lets members meet the stranger. */
     private Optional<Question> meeting(NodeId stranger, NodeId other) {
         if (fresh.contains(stranger) || other.equals(contacts.get(stranger))) {
-            return Optional.of(new Question(addressOf(stranger), MeetStep.command(addressOf(other))));
+            return Optional.of(new Question(context.addressOf(stranger), MeetStep.command(context.addressOf(other))));
         }
         return stranger.equals(contacts.get(other))
-                ? Optional.of(new Question(addressOf(other), MeetStep.command(addressOf(stranger))))
+                ? Optional.of(new Question(context.addressOf(other), MeetStep.command(context.addressOf(stranger))))
                 : Optional.empty();
     }
 
@@ -238,16 +255,8 @@ final class AgreementStep extends NodeStep {
             if (!lost.isEmpty()) {
                 List<NodeCommand> commands =
                         SlotCommands.setSlots(lost, "NODE", master.id().value());
-                context().gateway().sendAll(addressOf(master.id()), commands);
+                context.gateway().sendAll(context.addressOf(master.id()), commands);
             }
         }
-    }
-
-    @Override
-    public Optional<Reason> awaited() {
-        boolean isSoon = isFinished() || seconds() == 0;
-        return missing.filter(why -> !isSoon)
-                .filter(why -> why.what() != PlanObstacle.NOT_ACCEPTED || seconds() >= REFUSAL_SECONDS)
-                .map(why -> Agreement.inTime(why, seconds()));
     }
 }

@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.app.operation.ServerQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,56 +30,47 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A move of slots that the servers do themselves. Who owns the slots is believed more than what the server says of its task: lists of tasks are
- * lost when it restarts. So every way leads back to a look at the owners, and a task that an application began which is no more is found again.
+ * lost when it restarts. So each round begins by asking for the owners, and a task that an earlier process began is found again.
  */
-final class AtomicSlotMigrationStep extends NodeStep {
+final class AtomicSlotMigrationStep implements Step {
     /** Without progress: a node may still be at its last task, or word of an owner may have to come to it first. */
-    private static final long PATIENCE_SECONDS = 30;
-    /** A server that begins anew by itself does so each second. */
-    private static final int MOST_RETRIES = 10;
-    /** Of ours, when the servers gave up for a reason that may pass. */
-    private static final int MOST_STARTS = 50;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** A server that begins anew by itself does so each second. */
+    private static final int MAX_RETRIES = 10;
+
+    /** How often this step starts a task, if the servers give up for a reason that may pass. */
+    private static final int MAX_STARTS = 50;
+
+    private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
+
+    private final StepContext context;
     private final SlotMove whole;
     private final MoveDriver driver;
-    private final SlotKeys counter;
+
+    /** The slots that had not arrived at the beginning of the round. */
     private AtomicMove move;
-    private Set<String> before = Set.of();
-    private String task = "";
+
     private int starts;
+
     /** Whether the servers may be at it: then a stop waits for its end. */
     private boolean mayRun;
 
-    private boolean cancelled;
-    private @Nullable Reason reason;
-    private long lastProgress;
+    private boolean isCancelled;
+
+    /** Why the step fails unless all slots have arrived. */
+    private Optional<Reason> failure = Optional.empty();
+
     private int arrivedSlots;
-    private long toMove;
-    private long keysBefore;
-    private long moved;
-    private boolean isEstimate;
+    private long keysToMove;
+    private long keysOfTargetBefore;
+    private long movedKeys;
 
-    AtomicSlotMigrationStep(StepContext context, PlanStep.MoveSlots step) {
-        super(context);
-        this.whole = step.move();
-        this.driver = context.capabilities().driver(whole);
-        this.move = new AtomicMove(driver, whole);
-        this.counter = new SlotKeys(context.gateway(), context.capabilities().databases());
-    }
-
-    @Override
-    public int doneSlots() {
-        return arrivedSlots;
-    }
-
-    @Override
-    public long movedKeys() {
-        return moved;
-    }
-
-    @Override
-    public double travelling() {
-        return isEstimate ? (double) moved / toMove * move.move().slots().size() : 0;
+    AtomicSlotMigrationStep(StepContext context, SlotMove whole) {
+        this.context = context;
+        this.whole = whole;
+        driver = context.capabilities().driver(whole);
+        move = new AtomicMove(driver, whole);
     }
 
     @Override
@@ -89,205 +84,180 @@ final class AtomicSlotMigrationStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        task = "";
-        List<Question> questions =
-                List.of(new Question(addressOf(whole.source()), VIEW), new Question(addressOf(whole.target()), VIEW));
-        askAll(questions, replies -> {
-            Optional<String> source = replies.get(0).text();
-            Optional<String> target = replies.get(1).text();
-            if (source.isPresent() && target.isPresent()) {
-                looked(ClusterNodesParser.parse(source.get()), ClusterNodesParser.parse(target.get()));
-            } else {
-                NodeReply silence = replies.get(source.isPresent() ? 1 : 0);
-                again(
-                        this::begin,
-                        why(
-                                PlanObstacle.HIDES_ITS_VIEW,
-                                source.isPresent() ? whole.target() : whole.source(),
-                                said(silence)));
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        for (SlotSet left = slotsLeft(io, deadline); !left.isEmpty(); left = slotsLeft(io, deadline)) {
+            if (failure.isPresent()) {
+                throw new RefusedException(failure.get());
             }
-        });
-    }
-
-    /** A source whose last slot has left may be a replica of the target by now; the slots have arrived all the same. */
-    private void looked(ClusterTopology fromSource, ClusterTopology fromTarget) {
-        ClusterNode source = itself(fromSource, whole.source());
-        ClusterNode target = itself(fromTarget, whole.target());
-        SlotSet left = whole.slots().minus(target.slots());
-        arrivedSlots = whole.slots().size() - left.size();
-        SlotSet disputed = whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
-        if (!target.isMaster()) {
-            fail(why(PlanObstacle.NO_MASTER_ANY_MORE, whole.target()));
-        } else if (!source.isMaster() && !left.isEmpty()) {
-            fail(why(PlanObstacle.NO_MASTER_ANY_MORE, whole.source()));
-        } else if (!disputed.isEmpty()) {
-            again(this::begin, why(PlanObstacle.OWNERS_DISPUTED, disputed.toString()));
-        } else if (left.isEmpty()) {
-            count();
-        } else if (reason != null) {
-            fail(reason);
-        } else if (!stopsHere()) {
+            io.checkStop();
             move = new AtomicMove(driver, new SlotMove(whole.source(), whole.target(), left));
-            tasks(this::findOrStart);
+            List<ServerTask> tasks = tasks(io, deadline);
+            Optional<String> running = move.findRunning(tasks).map(ServerTask::name);
+            if (running.isPresent() || start(io, deadline)) {
+                follow(io, deadline, running, tasks.stream().map(ServerTask::name).collect(Collectors.toSet()));
+            }
+        }
+        // only now does the target show the keys that it was importing
+        setMovedKeys(io, countKeys(io, whole.target()));
+    }
+
+    /** Returns the slots that the target does not own yet, as soon as both ends agree. */
+    private SlotSet slotsLeft(StepIo io, Deadline deadline) {
+        while (true) {
+            List<NodeReply> views = io.askEach(
+                    List.of(context.addressOf(whole.source()), context.addressOf(whole.target())), ServerQuery.VIEW);
+            boolean hasSource = views.get(0).text().isPresent();
+            if (!hasSource || views.get(1).text().isEmpty()) {
+                NodeId silent = hasSource ? whole.target() : whole.source();
+                retry(io, deadline, Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.said(views.get(hasSource ? 1 : 0))));
+                continue;
+            }
+            ClusterNode source = itself(views.get(0), whole.source());
+            ClusterNode target = itself(views.get(1), whole.target());
+            SlotSet left = whole.slots().minus(target.slots());
+            io.progress().doneSlots += whole.slots().size() - left.size() - arrivedSlots;
+            arrivedSlots = whole.slots().size() - left.size();
+            // a source whose last slot has left may be a replica of the target by now
+            if (!target.isMaster() || !source.isMaster() && !left.isEmpty()) {
+                throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+            }
+            SlotSet disputed = whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
+            if (disputed.isEmpty()) {
+                return left;
+            }
+            retry(io, deadline, Reason.of(PlanObstacle.OWNERS_DISPUTED, disputed.toString()));
         }
     }
 
-    /** What there is to count after the move: only then the target shows keys that it was importing. */
-    private void count() {
-        hear(counter.at(addressOf(whole.target()), move.move().slots()), keys -> {
-            moved = keys.values().stream().mapToLong(Long::longValue).sum();
-            isEstimate = false;
-            complete();
-        });
+    private static ClusterNode itself(NodeReply view, NodeId node) {
+        return StepIo.itself(ClusterNodesParser.parse(view.text().orElseThrow()), node);
     }
 
-    private void tasks(Consumer<List<ServerTask>> then) {
-        ask(move.node(), move.poll(), reply -> {
+    private List<ServerTask> tasks(StepIo io, Deadline deadline) {
+        while (true) {
+            NodeReply reply = io.ask(move.node(), move.poll());
             if (reply instanceof NodeReply.Sequence) {
-                then.accept(ServerTask.list(reply));
+                return ServerTask.list(reply);
             } else if (reply.answered()) {
-                fail(why(PlanObstacle.HIDES_MIGRATIONS, move.node(), said(reply)));
-            } else {
-                again(() -> tasks(then), why(PlanObstacle.MOVE_MAY_GO_ON, move.node(), said(reply)));
+                throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.said(reply));
             }
-        });
-    }
-
-    private void findOrStart(List<ServerTask> tasks) {
-        Optional<ServerTask> running = move.findRunning(tasks);
-        if (running.isPresent()) {
-            task = running.get().name();
-            follow();
-            return;
+            retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.said(reply)));
         }
-        before = tasks.stream().map(ServerTask::name).collect(Collectors.toSet());
-        hear(counter.at(addressOf(move.move().source()), move.move().slots()), keys -> {
-            toMove = keys.values().stream().mapToLong(Long::longValue).sum();
-            start();
-        });
     }
 
-    private void start() {
+    /** Returns false if the server has refused for a reason that may pass. Without a reply the task may have begun. */
+    private boolean start(StepIo io, Deadline deadline) {
+        keysToMove = countKeys(io, whole.source());
+        keysOfTargetBefore = keys(io.ask(whole.target(), KEYSPACE));
         starts++;
-        mayRun = true;
-        keysOfTarget(keys -> {
-            keysBefore = keys;
-            ask(move.node(), move.start(), reply -> {
-                if (reply instanceof NodeReply.Failure refused) {
-                    mayRun = false;
-                    Reason refusal = why(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), said(refused));
-                    if (AtomicMove.isTransient(refused.message())) {
-                        again(this::begin, refusal);
-                    } else {
-                        fail(refusal);
-                    }
-                } else {
-                    // without an answer it may have begun: its list tells
-                    follow();
-                }
-            });
-        });
+        NodeReply reply = io.ask(move.node(), move.start());
+        mayRun = !(reply instanceof NodeReply.Failure);
+        if (reply instanceof NodeReply.Failure refused) {
+            Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.said(refused));
+            if (!AtomicMove.isTransient(refused.message())) {
+                throw new RefusedException(refusal);
+            }
+            retry(io, deadline, refusal);
+        }
+        return mayRun;
     }
 
-    private void follow() {
-        tasks(tasks -> {
-            Optional<ServerTask> ours = task.isEmpty()
-                    ? move.find(tasks, before)
-                    : tasks.stream().filter(one -> one.name().equals(task)).findFirst();
-            mayRun = ours.filter(one -> !one.state().isOver()).isPresent();
+    /**
+     * Polls a task until it has ended or is lost.
+     *
+     * @param found its name if it was running already
+     * @param earlier the names of the tasks before it was started
+     */
+    private void follow(StepIo io, Deadline deadline, Optional<String> found, Set<String> earlier) {
+        Optional<String> name = found;
+        do {
+            List<ServerTask> tasks = tasks(io, deadline);
+            Optional<ServerTask> ours = name.isEmpty() ? move.find(tasks, earlier) : named(tasks, name.get());
+            mayRun = ours.filter(task -> !task.state().isOver()).isPresent();
+            name = ours.map(ServerTask::name);
             if (ours.isEmpty()) {
-                again(this::begin, why(PlanObstacle.MIGRATION_FORGOTTEN, move.node()));
-                return;
+                retry(io, deadline, Reason.of(PlanObstacle.MIGRATION_FORGOTTEN, move.node()));
+            } else if (mayRun) {
+                attend(io, deadline, ours.get(), tasks);
+            } else if (ours.get().state() == ServerTask.State.FAILED) {
+                retry(io, deadline, whyFailed(io, ours.get()));
+            } else if (ours.get().state() == ServerTask.State.CANCELLED && !isCancelled) {
+                String message = ours.get().message();
+                failure = Optional.of(Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
             }
-            task = ours.get().name();
-            followed(ours.get(), tasks);
-        });
+        } while (mayRun);
     }
 
-    private void followed(ServerTask ours, List<ServerTask> all) {
-        switch (ours.state()) {
-            case SUCCEEDED -> begin();
-            case CANCELLED -> {
-                String more = ours.message().isEmpty() ? "" : ": " + ours.message();
-                reason = cancelled ? reason : why(PlanObstacle.MIGRATION_CANCELLED, more);
-                begin();
-            }
-            case FAILED -> explain(ours);
-            default -> {
-                boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MOST_RETRIES;
-                if (isHopeless && !cancelled) {
-                    reason = why(
-                            PlanObstacle.MIGRATION_HOPELESS, ours.retries(), why(PlanObstacle.SAID, ours.message()));
-                    cancel();
-                } else if (isStopping() && !cancelled && !move.cancelsOthers(all, task)) {
-                    cancel();
-                } else {
-                    lastProgress = seconds();
-                    estimate();
-                    afterShortPause(this::follow);
-                }
-            }
-        }
+    private static Optional<ServerTask> named(List<ServerTask> tasks, String name) {
+        return tasks.stream().filter(task -> task.name().equals(name)).findFirst();
     }
 
-    /** Nothing was half done: the source owns the slots until the end. Whether it was in time, the list tells. */
-    private void cancel() {
-        cancelled = true;
-        ask(move.node(), move.cancel(task), reply -> afterPause(this::follow));
-    }
-
-    /** The other end may know better. */
-    private void explain(ServerTask ours) {
-        ask(move.otherNode(), move.poll(), reply -> {
-            Stream<Reason> more = ServerTask.list(reply).stream()
-                    .filter(one ->
-                            one.name().equals(ours.name()) && !one.message().equals(ours.message()))
-                    .limit(1)
-                    .map(one -> why(PlanObstacle.NODE_SAYS, move.otherNode(), why(PlanObstacle.SAID, one.message())));
-            Reason words = why(
-                    PlanObstacle.MIGRATION_GIVEN_UP,
-                    Stream.concat(Stream.of(why(PlanObstacle.SAID, ours.message())), more)
-                            .toList());
-            if (ServerTask.list(reply).stream().anyMatch(one -> one.name().equals(ours.name()) && one.isUnreadable())) {
-                fail(why(PlanObstacle.MIGRATION_UNREADABLE, words));
-            } else if (words.all()
-                    .anyMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
-                again(this::begin, words);
-            } else {
-                fail(words);
-            }
-        });
-    }
-
-    /** Goes on after a pause while there is hope. */
-    private void again(Runnable next, Reason complaint) {
-        if (starts >= MOST_STARTS) {
-            fail(why(PlanObstacle.ATTEMPTS, complaint, starts));
-        } else if (mayRun && seconds() < lastProgress + PATIENCE_SECONDS) {
-            afterPause(next);
+    /** Cancels a running task if it is hopeless or a stop is wanted. Nothing is half done then: the source owns the slots until the end. */
+    private void attend(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
+        boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MAX_RETRIES;
+        if (!isCancelled && (isHopeless || io.isStopping() && !move.cancelsOthers(all, ours.name()))) {
+            failure = Optional.of(Reason.of(PlanObstacle.MIGRATION_HOPELESS, ours.retries(), Reason.of(PlanObstacle.SAID, ours.message())))
+                    .filter(any -> isHopeless);
+            isCancelled = true;
+            io.ask(move.node(), move.cancel(ours.name()));
+            io.sleepThroughStop(StepIo.POLL_INTERVAL);
         } else {
-            laterWithin(lastProgress + PATIENCE_SECONDS, next, complaint);
+            deadline.restart();
+            estimate(io);
+            io.sleepThroughStop(io.shortPause());
         }
     }
 
-    /** Of CLUSTER MIGRATION alone: INFO counts what is being imported, which MIGRATESLOTS hides. */
-    private void estimate() {
-        if (driver == MoveDriver.CLUSTER_MIGRATION) {
-            keysOfTarget(keys -> {
-                if (!isFinished() && moved < toMove) {
-                    moved = Math.clamp(keys - keysBefore, moved, toMove);
-                    isEstimate = true;
-                }
-            });
+    /** Asks the other end, which may know better. Returns a reason that may pass, and throws {@link RefusedException} for any other. */
+    private Reason whyFailed(StepIo io, ServerTask ours) {
+        Optional<ServerTask> theirs = named(ServerTask.list(io.ask(move.otherNode(), move.poll())), ours.name());
+        Stream<Reason> more = theirs.filter(task -> !task.message().equals(ours.message())).stream()
+                .map(task -> Reason.of(PlanObstacle.NODE_SAYS, move.otherNode(), Reason.of(PlanObstacle.SAID, task.message())));
+        Reason words = Reason.of(
+                PlanObstacle.MIGRATION_GIVEN_UP, Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more).toList());
+        if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
+            throw new RefusedException(PlanObstacle.MIGRATION_UNREADABLE, words);
+        } else if (words.all().noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
+            throw new RefusedException(words);
+        }
+        return words;
+    }
+
+    /** Waits for the next attempt while there is hope. */
+    private void retry(StepIo io, Deadline deadline, Reason complaint) {
+        if (starts >= MAX_STARTS) {
+            throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
+        } else if (mayRun && !deadline.isOver()) {
+            io.sleepThroughStop(StepIo.POLL_INTERVAL);
+        } else {
+            deadline.retry(complaint);
         }
     }
 
-    private void keysOfTarget(LongConsumer then) {
-        ask(
-                whole.target(),
-                NodeCommand.of("INFO", "keyspace"),
-                reply -> then.accept(
-                        reply.text().map(NodeInfo::parse).map(NodeInfo::keys).orElse(0L)));
+    /** INFO counts the keys that CLUSTER MIGRATION is importing. MIGRATESLOTS hides them. */
+    private void estimate(StepIo io) {
+        if (driver == MoveDriver.CLUSTER_MIGRATION && movedKeys < keysToMove) {
+            long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE))).getFirst());
+            setMovedKeys(io, Math.clamp(keys - keysOfTargetBefore, movedKeys, keysToMove));
+            io.progress().travelling = (double) movedKeys / keysToMove * move.move().slots().size();
+        }
+    }
+
+    private void setMovedKeys(StepIo io, long keys) {
+        io.progress().movedKeys += keys - movedKeys;
+        movedKeys = keys;
+    }
+
+    /** How many keys of the slots of this round a node has. */
+    private long countKeys(StepIo io, NodeId node) {
+        SlotKeys counter = new SlotKeys(context.gateway(), context.capabilities().databases());
+        return io.await(counter.at(context.addressOf(node), move.move().slots())).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    private static long keys(NodeReply keyspace) {
+        return keyspace.text().map(NodeInfo::parse).map(NodeInfo::keys).orElse(0L);
     }
 }

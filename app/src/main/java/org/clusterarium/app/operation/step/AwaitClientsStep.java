@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -11,22 +12,12 @@ import org.clusterarium.model.plan.Reason;
 /**
  * {@link PlanStep.AwaitClients}: the server counts how often it has answered MOVED. Clients that read the whole slot map ask once, others once for each slot.
  */
-final class AwaitClientsStep extends NodeStep {
+record AwaitClientsStep(PlanStep.AwaitClients step) implements Step {
     /** So long without such an answer means that clients know better. */
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final Duration QUIET = Duration.ofSeconds(2);
 
     private static final NodeCommand ERRORS = NodeCommand.of("INFO", "errorstats");
     private static final String MOVED = "errorstat_MOVED";
-
-    private final PlanStep.AwaitClients step;
-    private long moved = -1;
-    private long askedNanos = context().time().nanoTime();
-    private boolean isAsked;
-
-    AwaitClientsStep(StepContext context, PlanStep.AwaitClients step) {
-        super(context);
-        this.step = step;
-    }
 
     @Override
     public void needs(RequiredRights rights) {
@@ -34,36 +25,29 @@ final class AwaitClientsStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        ask(step.node(), ERRORS, reply -> {
-            long now = context().time().nanoTime();
-            long answers = reply.text().map(AwaitClientsStep::moved).orElse(0L);
-            if (answers != moved) {
-                isAsked = moved >= 0;
-                moved = answers;
-                askedNanos = now;
+    public void run(StepIo io) {
+        long seconds = PlanStep.AwaitClients.MOST_PATIENCE_SECONDS;
+        Deadline deadline = io.deadline(Duration.ofSeconds(seconds));
+        Optional<Long> moved = moved(io);
+        Deadline quiet = io.deadline(QUIET);
+        // a server that does not answer redirects no client
+        while (moved.isPresent() && !quiet.isOver() && !deadline.isOver()) {
+            io.sleep(StepIo.POLL_INTERVAL);
+            Optional<Long> before = moved;
+            moved = moved(io);
+            if (!moved.equals(before)) {
+                quiet.restart();
+                io.progress().awaited = Optional.of(Reason.of(PlanObstacle.CLIENTS_ASK, step.node(), seconds));
             }
-            boolean isQuiet = now - askedNanos >= QUIET_NANOS;
-            // a server that does not answer redirects no client
-            if (reply.text().isEmpty() || isQuiet || seconds() >= PlanStep.AwaitClients.MOST_PATIENCE_SECONDS) {
-                complete();
-            } else {
-                later(this::begin);
-            }
+        }
+    }
+
+    /** How often the server has answered MOVED; empty if it does not answer. */
+    private Optional<Long> moved(StepIo io) {
+        return io.ask(step.node(), ERRORS).text().map(info -> {
+            String count = InfoReply.parse(info).text(MOVED).orElse("");
+            String digits = count.substring(count.indexOf('=') + 1);
+            return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) : 0L;
         });
-    }
-
-    private static long moved(String info) {
-        String count = InfoReply.parse(info).text(MOVED).orElse("");
-        String digits = count.substring(count.indexOf('=') + 1);
-        return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) : 0;
-    }
-
-    @Override
-    public Optional<Reason> awaited() {
-        return isFinished() || !isAsked
-                ? Optional.empty()
-                : Optional.of(
-                        Reason.of(PlanObstacle.CLIENTS_ASK, step.node(), PlanStep.AwaitClients.MOST_PATIENCE_SECONDS));
     }
 }

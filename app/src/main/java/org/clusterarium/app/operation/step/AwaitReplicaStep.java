@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.plan.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -11,84 +13,65 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. Copying a big master takes its time: only a link that stays down without a copy under way is a failure. */
-final class AwaitReplicaStep extends NodeStep {
-    private static final long PATIENCE_SECONDS = 60;
+record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * A replica that its master does not let in begins anew each second, and says for a part of it that it copies (seen on redis 7.0: a third of the
-     * looks). Who says so for longer does.
+     * polls). One that says so for longer than this really copies.
      */
-    private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-    private final NodeId replica;
-    private final NodeId master;
-    private long lastProgress;
-    private long wanted = -1;
-    private long idleNanos;
-
-    AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) {
-        super(context);
-        replica = step.replica();
-        master = step.master();
-        idleNanos = context.time().nanoTime();
-    }
+    private static final Duration SYNC_ATTEMPT = Duration.ofSeconds(2);
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.at(replica, "info").at(master, "info");
-        if (context().isCluster()) {
-            rights.at(replica, "cluster|nodes");
+        rights.at(step.replica(), "info").at(step.master(), "info");
+        if (context.isCluster()) {
+            rights.at(step.replica(), "cluster|nodes");
         }
     }
 
+    /** The replica has caught up when it has what the master had when the link was first seen up. */
     @Override
-    public void begin() {
-        askPatiently(
-                List.of(new Question(addressOf(replica), INFO), new Question(addressOf(master), INFO)),
-                replies -> heard(info(replies.get(0)), info(replies.get(1))));
-    }
-
-    private static Optional<NodeInfo> info(NodeReply reply) {
-        return reply.text().map(NodeInfo::parse);
-    }
-
-    /** Caught up is who has what the master had when the link was first seen up. */
-    private void heard(Optional<NodeInfo> ofReplica, Optional<NodeInfo> ofMaster) {
-        boolean isLinked =
-                ofReplica.filter(info -> !info.master() && info.masterLinkUp()).isPresent();
-        boolean isShutOut = ofMaster.filter(info -> info.replicas().isEmpty()).isPresent();
-        boolean copies = !isShutOut && ofReplica.filter(NodeInfo::synchronising).isPresent();
-        if (isLinked && ofMaster.isPresent()) {
-            wanted = wanted < 0 ? ofMaster.get().replicationOffset() : wanted;
-            if (ofReplica.get().replicationOffset() >= wanted) {
-                confirm(ofReplica.get());
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Deadline attempt = io.deadline(SYNC_ATTEMPT);
+        long wanted = -1;
+        while (true) {
+            List<NodeReply> replies = io.askWithTimeout(List.of(info(step.replica()), info(step.master())));
+            Optional<NodeInfo> replica = replies.get(0).text().map(NodeInfo::parse);
+            Optional<NodeInfo> master = replies.get(1).text().map(NodeInfo::parse);
+            boolean isLinked = master.isPresent() && replica.filter(info -> !info.master() && info.masterLinkUp()).isPresent();
+            wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
+            if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
+                PlanObstacle what = isCopying(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
+                if (what == PlanObstacle.STILL_COPIES) {
+                    deadline.restart();
+                }
+                deadline.retry(Reason.of(what, step.replica(), step.master()));
+            } else if (followsThisMaster(io, replica.orElseThrow())) {
                 return;
+            } else {
+                deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
             }
         }
-        long now = context().time().nanoTime();
-        idleNanos = copies ? idleNanos : now;
-        boolean isCopying = now - idleNanos > ATTEMPT_NANOS;
-        lastProgress = isCopying ? seconds() : lastProgress;
-        laterWithin(
-                lastProgress + PATIENCE_SECONDS,
-                this::begin,
-                why(isCopying ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK, replica, master));
     }
 
-    /** Completes the step if the replica is linked to this master and no other. */
-    private void confirm(NodeInfo ofReplica) {
-        if (context().isCluster()) {
-            view(replica, view -> confirm(itself(view, replica).masterId().equals(Optional.of(master))));
-        } else {
-            confirm(ServerRole.follows(ofReplica, addressOf(master)));
-        }
+    private Question info(NodeId node) {
+        return new Question(context.addressOf(node), StepIo.INFO);
     }
 
-    private void confirm(boolean follows) {
-        if (follows) {
-            complete();
-        } else {
-            laterWithin(lastProgress + PATIENCE_SECONDS, this::begin, why(PlanObstacle.FOLLOWS_NOT, replica));
+    /** @param attempt is restarted whenever the replica does not copy */
+    private static boolean isCopying(Optional<NodeInfo> replica, Optional<NodeInfo> master, Deadline attempt) {
+        boolean isShutOut = master.filter(info -> info.replicas().isEmpty()).isPresent();
+        if (isShutOut || replica.filter(NodeInfo::synchronising).isEmpty()) {
+            attempt.restart();
         }
+        return attempt.isOver();
+    }
+
+    private boolean followsThisMaster(StepIo io, NodeInfo replica) {
+        return context.isCluster()
+                ? StepIo.itself(io.view(step.replica()), step.replica()).masterId().equals(Optional.of(step.master()))
+                : ServerRole.follows(replica, context.addressOf(step.master()));
     }
 }

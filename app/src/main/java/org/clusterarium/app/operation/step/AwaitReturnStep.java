@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.topology.ClusterNode;
+import java.util.stream.IntStream;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.app.operation.ServerQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,80 +20,74 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReturn}. Outside a cluster only the servers themselves can tell: they answer and have loaded their data. */
-final class AwaitReturnStep extends NodeStep {
-    private final List<NodeId> nodes;
-    private final List<NodeAddress> members;
-
-    AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) {
-        super(context);
-        nodes = step.nodes();
-        members = context.isCluster() ? context.members() : List.of();
-    }
-
+record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implements Step {
     @Override
     public void needs(RequiredRights rights) {
-        rights.atEach(nodes, "info");
-        if (context().isCluster()) {
+        rights.atEach(step.nodes(), "info");
+        if (context.isCluster()) {
             rights.viewOfAll();
         }
     }
 
     @Override
-    public void begin() {
-        List<Question> questions = Stream.concat(
-                        nodes.stream().map(node -> new Question(addressOf(node), INFO)),
-                        members.stream().map(address -> new Question(address, VIEW)))
-                .toList();
-        askPatiently(questions, replies -> {
-            List<ClusterTopology> views = replies.subList(nodes.size(), replies.size()).stream()
-                    .flatMap(reply -> reply.text().stream())
-                    .map(ClusterNodesParser::parse)
-                    .toList();
-            Optional<NodeId> stranger = stranger(nodes, this::addressOf, views);
-            if (stranger.isPresent()) {
-                fail(why(PlanObstacle.NEW_ID, addressOf(stranger.get()).hostAndPort()));
-                return;
-            }
-            for (int i = 0; i < nodes.size(); i++) {
-                Optional<Reason> missing = context().isCluster()
-                        ? missing(nodes.get(i), replies.get(i), views)
-                        : notLoaded(nodes.get(i), replies.get(i));
-                if (missing.isPresent()) {
-                    laterWithin(LOADING_SECONDS, this::begin, missing.get());
-                    return;
-                }
-            }
-            complete();
-        });
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
+        for (Optional<Reason> absence = absence(io); absence.isPresent(); absence = absence(io)) {
+            deadline.retry(absence.get());
+        }
     }
 
-    /** A node whose server lost its {@code nodes.conf}: it came back with another id, and knows no other node. */
-    static Optional<NodeId> stranger(
-            List<NodeId> nodes, Function<NodeId, NodeAddress> addresses, List<ClusterTopology> views) {
-        return nodes.stream()
-                .filter(node -> views.stream()
-                        .filter(view -> view.nodes().size() == 1)
-                        .flatMap(view -> view.myself().stream())
-                        .anyMatch(alone -> !alone.id().equals(node)
-                                && alone.address().port()
-                                        == addresses.apply(node).port()
-                                && (alone.address().host().isEmpty()
-                                        || alone.address()
-                                                .host()
-                                                .equals(addresses.apply(node).host()))))
+    /** Why the first node that is not back is not back. */
+    private Optional<Reason> absence(StepIo io) {
+        List<NodeId> nodes = step.nodes();
+        List<NodeAddress> members = context.isCluster() ? context.members() : List.of();
+        List<NodeReply> replies = io.askWithTimeout(Stream.concat(
+                        nodes.stream().map(node -> new Question(context.addressOf(node), StepIo.INFO)),
+                        members.stream().map(address -> new Question(address, ServerQuery.VIEW)))
+                .toList());
+        List<ClusterTopology> views = replies.subList(nodes.size(), replies.size()).stream()
+                .flatMap(reply -> reply.text().stream())
+                .map(ClusterNodesParser::parse)
+                .toList();
+        requireSameIds(nodes, context, views);
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> context.isCluster()
+                        ? missing(nodes.get(i), replies.get(i), views)
+                        : notLoaded(nodes.get(i), replies.get(i)))
+                .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /** Throws {@link RefusedException} if a server has lost its {@code nodes.conf}: it came back with another id, and knows no other node. */
+    static void requireSameIds(List<NodeId> nodes, StepContext context, List<ClusterTopology> views) {
+        List<ClusterNode> loners = views.stream()
+                .filter(view -> view.nodes().size() == 1)
+                .flatMap(view -> view.myself().stream())
+                .toList();
+        for (NodeId node : nodes) {
+            NodeAddress address = context.addressOf(node);
+            if (loners.stream().anyMatch(alone -> !alone.id().equals(node) && isAt(alone, address))) {
+                throw new RefusedException(PlanObstacle.NEW_ID, address.hostAndPort());
+            }
+        }
+    }
+
+    /** A node that is alone may not know its own host. */
+    private static boolean isAt(ClusterNode alone, NodeAddress address) {
+        String host = alone.address().host();
+        return alone.address().port() == address.port() && (host.isEmpty() || host.equals(address.host()));
     }
 
     private static Optional<Reason> missing(NodeId node, NodeReply info, List<ClusterTopology> views) {
         if (info.text().isEmpty()) {
-            return Optional.of(why(PlanObstacle.GIVES_NO_ANSWER, node, said(info)));
+            return Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(info)));
         }
         NodeInfo told = NodeInfo.parse(info.text().get());
         if (!told.master() && !told.masterLinkUp()) {
-            return Optional.of(why(PlanObstacle.NOT_BACK_IN_SYNC, node));
+            return Optional.of(Reason.of(PlanObstacle.NOT_BACK_IN_SYNC, node));
         }
         boolean isBack = views.stream().allMatch(view -> view.isUsable(node));
-        return isBack ? Optional.empty() : Optional.of(why(PlanObstacle.NOT_BACK, node));
+        return isBack ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.NOT_BACK, node));
     }
 
     /** Empty if the server answers and has loaded its data. */
@@ -100,6 +98,6 @@ final class AwaitReturnStep extends NodeStep {
                 .isPresent();
         return info.text().isPresent() && !isLoading
                 ? Optional.empty()
-                : Optional.of(why(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : said(info)));
+                : Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : Reason.said(info)));
     }
 }

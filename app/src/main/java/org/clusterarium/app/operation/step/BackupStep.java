@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.topology.NodeAddress;
+import java.nio.file.Path;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -16,82 +18,65 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
-/** A thread of its own writes files of a backup, and the runner hears when it is done. */
-abstract class BackupStep extends NodeStep {
-    private BackupStep(StepContext context) {
-        super(context);
+/** The steps that write the files of a backup. */
+final class BackupStep {
+    private BackupStep() {}
+
+    private interface Content {
+        /** Writes files, and returns what it has checked. Blocks. */
+        List<Verification> to(BackupFiles files) throws IOException;
     }
 
-    interface Content {
-        void to(BackupFiles files) throws IOException;
-    }
-
-    final void write(Content content) {
-        Thread.ofVirtual().name("backup").start(() -> {
-            Runnable end = this::complete;
+    private static void write(StepIo io, Content content) {
+        Path folder = io.context().servers().backups();
+        io.progress().verifications = io.inBackground(() -> {
             try {
-                content.to(new BackupFiles(context().servers().backups()));
+                return content.to(new BackupFiles(folder));
             } catch (RefusedException refused) {
-                end = () -> fail(refused.reason());
+                throw refused;
             } catch (IOException | IllegalStateException | CommandRefusedException e) {
-                end = () -> fail(why(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage())));
+                throw new RefusedException(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage()));
             }
-            context().inbox().execute(end);
         });
     }
 
     /** {@link PlanStep.SaveData}. The file has the id of the master, even if a replica is read. */
-    static final class SaveData extends BackupStep {
-        private final PlanStep.SaveData step;
-        private volatile List<Verification> readBack = List.of();
-
-        SaveData(StepContext context, PlanStep.SaveData step) {
-            super(context);
-            this.step = step;
-        }
-
+    record SaveData(PlanStep.SaveData step) implements Step {
         @Override
         public void needs(RequiredRights rights) {
             rights.at(step.node(), "sync");
         }
 
         @Override
-        public void begin() {
-            write(files -> readBack = List.of(files.save(
-                    context().servers().data(), addressOf(step.node()), addressOf(step.master()), step.master())));
-        }
-
-        @Override
-        public List<Verification> verifications() {
-            return readBack;
+        public void run(StepIo io) {
+            StepContext context = io.context();
+            NodeAddress read = context.addressOf(step.node());
+            NodeAddress master = context.addressOf(step.master());
+            write(io, files -> List.of(files.save(context.servers().data(), read, master, step.master())));
         }
     }
 
     /** {@link PlanStep.SaveTopology}. */
-    static final class SaveTopology extends BackupStep {
-        SaveTopology(StepContext context) {
-            super(context);
-        }
-
+    record SaveTopology() implements Step {
         @Override
         public void needs(RequiredRights rights) {
             rights.viewOfAll();
         }
 
         @Override
-        public void begin() {
-            nodeViews(
-                    context().members(),
-                    views -> write(files -> {
-                        files.save(unmoved(views));
-                        // as a restore does: this reads the description back, and finds the file of each shard
-                        files.shards();
-                    }));
+        public void run(StepIo io) {
+            ClusterTopology before = io.context().before();
+            List<NodeView> views = io.views(io.context().members());
+            write(io, files -> {
+                files.save(unmoved(before, views));
+                // as a restore does: this reads the description back, and finds the file of each shard
+                files.shards();
+                return List.of();
+            });
         }
 
         /** @throws RefusedException if slots have changed hands since the first copy was made, or are on their way: their keys may be in no copy */
-        private ClusterTopology unmoved(List<NodeView> views) {
-            ClusterTopology before = context().before();
+        private static ClusterTopology unmoved(ClusterTopology before, List<NodeView> views) {
             ClusterTopology now = MergedView.of(views);
             boolean isOpen =
                     now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());

@@ -15,10 +15,8 @@ import org.clusterarium.model.topology.SlotSet;
 final class ClaimSlotsStep extends SlotTableStep {
     private static final NodeCommand BUMP = NodeCommand.of("CLUSTER", "BUMPEPOCH");
 
-    private boolean bumped;
-
-    ClaimSlotsStep(StepContext context, PlanStep.ClaimSlots step) {
-        super(context, step.node(), step.slots());
+    ClaimSlotsStep(PlanStep.ClaimSlots step) {
+        super(step.node(), step.slots());
     }
 
     @Override
@@ -52,12 +50,9 @@ final class ClaimSlotsStep extends SlotTableStep {
 
     /** Without a later epoch than that of the others no node would believe it. Word of another may have come before it had one. */
     @Override
-    void settled() {
-        if (bumped) {
-            complete();
-            return;
-        }
-        bumped = true;
-        order(node(), List.of(BUMP), PlanObstacle.SETS_NO_EPOCH, this::begin);
+    public void run(StepIo io) {
+        super.run(io);
+        io.require(node(), PlanObstacle.SETS_NO_EPOCH, BUMP);
+        super.run(io);
     }
 }

@@ -12,8 +12,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 final class CloseSlotsStep extends SlotTableStep {
     private boolean wasSent;
 
-    CloseSlotsStep(StepContext context, PlanStep.CloseSlots step) {
-        super(context, step.node(), step.slots());
+    CloseSlotsStep(PlanStep.CloseSlots step) {
+        super(step.node(), step.slots());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,36 +17,33 @@ import org.clusterarium.model.plan.PlanStep;
  * {@link PlanStep.CopyFunctions}, by their source code: what FUNCTION DUMP gives is read by servers of the same or a later version only. A library of
  * the same name that a person has loaded at the newcomer stays, and is told.
  */
-final class CopyFunctionsStep extends NodeStep {
-    private final PlanStep.CopyFunctions step;
-
-    CopyFunctionsStep(StepContext context, PlanStep.CopyFunctions step) {
-        super(context);
-        this.step = step;
-    }
-
+record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
     @Override
     public void needs(RequiredRights rights) {
         rights.at(step.source(), "function|list").at(step.node(), "function|list", "function|load");
     }
 
     @Override
-    public void begin() {
-        askAll(
-                List.of(
-                        new Question(addressOf(step.source()), ServerFeatures.LIBRARIES),
-                        new Question(addressOf(step.node()), ServerFeatures.LIBRARIES)),
-                replies -> heard(replies.get(0), replies.get(1)));
+    public void run(StepIo io) {
+        Map<String, String> missing = missingLibraries(io);
+        List<String> names = List.copyOf(missing.keySet());
+        List<NodeReply> replies = io.ask(
+                step.node(), missing.values().stream().map(code -> NodeCommand.of("FUNCTION", "LOAD", code)).toList());
+        for (int i = 0; i < replies.size(); i++) {
+            if (!replies.get(i).isOk()) {
+                throw new RefusedException(PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.said(replies.get(i)));
+            }
+        }
     }
 
-    private void heard(NodeReply atSource, NodeReply atNode) {
-        boolean mayNotAsk =
-                atSource instanceof NodeReply.Failure refusal && refusal.code().equals("NOPERM");
+    /** The code of the libraries that only the source has, by name. */
+    private Map<String, String> missingLibraries(StepIo io) {
+        NodeReply atSource = io.ask(step.source(), ServerFeatures.LIBRARIES);
+        boolean mayNotAsk = atSource instanceof NodeReply.Failure refusal && refusal.code().equals("NOPERM");
         if (!atSource.answered() || mayNotAsk) {
-            fail(why(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), said(atSource)));
-            return;
+            throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.said(atSource));
         }
-        Map<String, String> present = ServerFeatures.libraries(atNode);
+        Map<String, String> present = ServerFeatures.libraries(io.ask(step.node(), ServerFeatures.LIBRARIES));
         Map<String, String> missing = new TreeMap<>();
         List<String> different = new ArrayList<>();
         ServerFeatures.libraries(atSource).forEach((name, code) -> {
@@ -54,30 +53,9 @@ final class CopyFunctionsStep extends NodeStep {
                 different.add(name);
             }
         });
-        if (different.isEmpty()) {
-            load(missing);
-        } else {
-            fail(why(PlanObstacle.FUNCTIONS_DIFFER, step.node(), different));
+        if (!different.isEmpty()) {
+            throw new RefusedException(PlanObstacle.FUNCTIONS_DIFFER, step.node(), different);
         }
-    }
-
-    private void load(Map<String, String> libraries) {
-        List<String> names = List.copyOf(libraries.keySet());
-        List<NodeCommand> commands = libraries.values().stream()
-                .map(code -> NodeCommand.of("FUNCTION", "LOAD", code))
-                .toList();
-        askInTurn(
-                step.node(),
-                commands,
-                replies -> IntStream.range(0, replies.size())
-                        .filter(i -> !replies.get(i).isOk())
-                        .findFirst()
-                        .ifPresentOrElse(
-                                i -> fail(why(
-                                        PlanObstacle.FUNCTION_NOT_TAKEN,
-                                        step.node(),
-                                        names.get(i),
-                                        said(replies.get(i)))),
-                                this::complete));
+        return missing;
     }
 }

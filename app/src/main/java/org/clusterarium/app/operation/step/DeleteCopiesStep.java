@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,15 +12,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 
 /** {@link PlanStep.DeleteCopies}. Each key is deleted only after the owner has told its own value. */
-final class DeleteCopiesStep extends MisplacedKeysStep {
-
-    private final PlanStep.DeleteCopies step;
-
-    DeleteCopiesStep(StepContext context, PlanStep.DeleteCopies step) {
-        super(context, step.node(), step.owner(), step.slots());
-        this.step = step;
-    }
-
+record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {
     @Override
     public void needs(RequiredRights rights) {
         rights.at(step.node(), "cluster|nodes", "cluster|setslot", "cluster|getkeysinslot", "asking", "dump", "del")
@@ -27,40 +21,32 @@ final class DeleteCopiesStep extends MisplacedKeysStep {
     }
 
     @Override
-    int mostKeys() {
-        return BatchLimits.DEFAULT.firstKeys();
+    public void run(StepIo io) {
+        MisplacedKeys copies = new MisplacedKeys(io, step.node(), step.owner(), step.slots());
+        int batch = BatchLimits.DEFAULT.firstKeys();
+        copies.open();
+        for (List<byte[]> keys = copies.next(batch); !keys.isEmpty(); keys = copies.next(batch)) {
+            delete(copies, keys);
+        }
+        copies.close();
     }
 
-    @Override
-    void handle(List<byte[]> keys) {
-        dumpBoth(keys, (lying, owned) -> {
-            List<NodeCommand> orders = new ArrayList<>();
-            for (int i = 0; i < keys.size(); i++) {
-                boolean isThere = owned.get(i) instanceof NodeReply.Text;
-                if (!isThere && !(owned.get(i) instanceof NodeReply.Nothing)) {
-                    again(said(owned.get(i)));
-                    return;
-                }
-                if (isThere && (step.differing() || SameCopies.areSame(lying.get(i), owned.get(i)))) {
-                    orders.add(ASKING);
-                    orders.add(NodeCommand.ofKey("DEL", keys.get(i)));
-                } else {
-                    stays(keys.get(i));
-                }
-            }
-            delete(orders);
-        });
-    }
-
-    private void delete(List<NodeCommand> orders) {
-        askIn(place().database(), addressOf(step.node()), orders, replies -> {
-            Optional<NodeReply> refusal = refusal(replies);
-            if (refusal.isPresent()) {
-                fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(refusal.get())));
+    private void delete(MisplacedKeys copies, List<byte[]> keys) {
+        List<NodeCommand> commands = new ArrayList<>();
+        for (MisplacedKeys.Values values : copies.dump(keys)) {
+            boolean isAtOwner = values.atOwner() instanceof NodeReply.Text;
+            if (!isAtOwner && !(values.atOwner() instanceof NodeReply.Nothing)) {
+                copies.retry(Reason.said(values.atOwner()));
+                return;
+            } else if (isAtOwner && (step.differing() || values.areSame())) {
+                commands.addAll(List.of(StepIo.ASKING, NodeCommand.ofKey("DEL", values.key())));
             } else {
-                progressed();
-                list();
+                copies.keep(values.key());
             }
+        }
+        StepIo.refusal(copies.ask(commands)).ifPresent(refusal -> {
+            throw new RefusedException(copies.keysStay(Reason.said(refusal)));
         });
+        copies.noteProgress();
     }
 }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -10,8 +11,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** {@link PlanStep.DeleteSlots}, after a look that no key lies in them. */
 final class DeleteSlotsStep extends SlotTableStep {
-    DeleteSlotsStep(StepContext context, PlanStep.DeleteSlots step) {
-        super(context, step.node(), step.slots());
+    DeleteSlotsStep(PlanStep.DeleteSlots step) {
+        super(step.node(), step.slots());
     }
 
     @Override
@@ -30,25 +31,15 @@ final class DeleteSlotsStep extends SlotTableStep {
     }
 
     @Override
-    void beforeChange(ClusterTopology view, Runnable change) {
+    void requireHarmless(StepIo io, ClusterTopology view) {
         List<NodeCommand> questions = own(view).stream()
                 .mapToObj(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
                 .toList();
-        count(0, questions, change);
-    }
-
-    /** Goes on if no database from this one on has a key. */
-    private void count(int database, List<NodeCommand> questions, Runnable change) {
-        if (database == context().capabilities().databases()) {
-            change.run();
-            return;
-        }
-        askIn(database, addressOf(node()), questions, counts -> {
-            if (counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
-                count(database + 1, questions, change);
-            } else {
-                fail(why(PlanObstacle.KEYS_WITHOUT_OWNER, node()));
+        for (int database = 0; database < io.context().capabilities().databases(); database++) {
+            List<NodeReply> counts = io.askIn(database, io.context().addressOf(node()), questions);
+            if (!counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
+                throw new RefusedException(PlanObstacle.KEYS_WITHOUT_OWNER, node());
             }
-        });
+        }
     }
 }

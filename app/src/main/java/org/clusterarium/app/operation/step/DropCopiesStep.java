@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +22,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * {@link PlanStep.DropCopies}: lists all keys of the node (SCAN), asks the master of the slot of each whether it has it (EXISTS), then sends FLUSHALL and
  * CLUSTER RESET. Nothing is deleted before the last key was found.
  */
-final class DropCopiesStep extends FileStep {
+record DropCopiesStep(PlanStep.DropCopies step) implements Step {
     private static final int BATCH = 1_000;
-
-    private final PlanStep.DropCopies step;
-    private final List<Integer> databases = new ArrayList<>();
-    private long missing;
-    private String example = "";
-
-    DropCopiesStep(StepContext context, PlanStep.DropCopies step) {
-        super(context);
-        this.step = step;
-    }
 
     @Override
     public void needs(RequiredRights rights) {
@@ -38,123 +32,82 @@ final class DropCopiesStep extends FileStep {
     }
 
     @Override
-    public void begin() {
-        view(step.node(), own -> {
-            ClusterNode self = itself(own, step.node());
-            if (own.nodes().size() > 1 || self.isReplica()) {
-                fail(why(PlanObstacle.HOLDS_MEANWHILE, step.node()));
-            } else {
-                askKeyspace();
-            }
-        });
-    }
-
-    private void askKeyspace() {
-        ask(step.node(), NodeCommand.of("INFO", "keyspace"), reply -> {
-            if (reply.text().isEmpty()) {
-                fail(why(PlanObstacle.NOT_EMPTIED, step.node(), said(reply)));
-                return;
-            }
-            databases.clear();
-            databases.addAll(
-                    InfoReply.parse(reply.text().get()).keysByDatabase().keySet());
-            if (step.all() || databases.isEmpty()) {
-                empty();
-            } else {
-                owners();
-            }
-        });
-    }
-
-    /** Any member that answers knows who owns what. */
-    private void owners() {
-        views(step.masters().stream().map(this::addressOf).toList(), views -> {
-            if (views.isEmpty()) {
-                fail(why(PlanObstacle.NO_NODE_ANSWERS));
-            } else {
-                scan(views.getFirst(), "0");
-            }
-        });
-    }
-
-    private void scan(ClusterTopology cluster, String cursor) {
-        if (stopsHere()) {
-            return;
+    public void run(StepIo io) {
+        ClusterTopology own = io.view(step.node());
+        if (StepIo.itself(own, step.node()).isReplica() || own.nodes().size() > 1) {
+            throw new RefusedException(PlanObstacle.HOLDS_MEANWHILE, step.node());
         }
-        NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(BATCH));
-        askIn(databases.getFirst(), addressOf(step.node()), List.of(scan), replies -> {
-            if (replies.get(0) instanceof NodeReply.Sequence page
-                    && page.items().size() == 2
-                    && page.items().get(0).text().isPresent()) {
-                String next = page.items().get(0).text().get();
-                seek(cluster, page.items().get(1).texts(), next);
-            } else {
-                fail(why(PlanObstacle.LISTS_NO_KEYS, step.node(), said(replies.get(0))));
-            }
-        });
+        NodeReply keyspace = io.ask(step.node(), NodeCommand.of("INFO", "keyspace"));
+        Set<Integer> databases = InfoReply.parse(keyspace.text()
+                        .orElseThrow(() -> new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(keyspace))))
+                .keysByDatabase()
+                .keySet();
+        if (!step.all() && !databases.isEmpty()) {
+            requireOnlyCopies(io, databases);
+        }
+        io.require(step.node(), PlanObstacle.NOT_EMPTIED, NodeCommand.of("FLUSHALL"), NodeCommand.of("CLUSTER", "RESET", "SOFT"));
+        new DataFile(io, step.node()).renew();
     }
 
-    private void seek(ClusterTopology cluster, List<byte[]> keys, String next) {
+    private void requireOnlyCopies(StepIo io, Set<Integer> databases) {
+        // any member that answers knows who owns what
+        ClusterTopology cluster = io.views(step.masters().stream().map(io.context()::addressOf).toList()).stream()
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_NODE_ANSWERS))
+                .topology();
+        long missing = 0;
+        String example = "";
+        for (int database : databases) {
+            String cursor = "0";
+            do {
+                io.checkStop();
+                List<NodeReply> page = scan(io, database, cursor);
+                cursor = page.get(0).text().orElseThrow();
+                List<byte[]> unique = notInCluster(io, cluster, page.get(1).texts());
+                example = missing == 0 && !unique.isEmpty() ? KeyName.of(unique.getFirst()) : example;
+                missing += unique.size();
+            } while (!cursor.equals("0"));
+        }
+        if (missing > 0) {
+            throw new RefusedException(PlanObstacle.KEYS_ONLY_THERE, step.node(), missing, example);
+        }
+    }
+
+    /** Returns the next cursor and the keys. */
+    private List<NodeReply> scan(StepIo io, int database, String cursor) {
+        NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(BATCH));
+        NodeReply page = io.askIn(database, io.context().addressOf(step.node()), List.of(scan)).getFirst();
+        if (page.items().size() != 2 || page.items().getFirst().text().isEmpty()) {
+            throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, step.node(), Reason.said(page));
+        }
+        return page.items();
+    }
+
+    /** Returns the keys that the master of their slot does not have. */
+    private List<byte[]> notInCluster(StepIo io, ClusterTopology cluster, List<byte[]> keys) {
+        List<byte[]> missing = new ArrayList<>();
         List<byte[]> sought = new ArrayList<>();
         List<Question> questions = new ArrayList<>();
         for (byte[] key : keys) {
-            owner(cluster, HashSlot.of(key))
-                    .ifPresentOrElse(
-                            owner -> {
-                                sought.add(key);
-                                questions.add(new Question(owner, NodeCommand.ofKey("EXISTS", key)));
-                            },
-                            () -> note(key));
+            Optional<NodeId> owner = owner(cluster, HashSlot.of(key));
+            (owner.isPresent() ? sought : missing).add(key);
+            owner.ifPresent(id -> questions.add(new Question(io.context().addressOf(id), NodeCommand.ofKey("EXISTS", key))));
         }
-        askAll(questions, replies -> {
-            Optional<NodeReply> refusal = replies.stream()
-                    .filter(reply -> !(reply instanceof NodeReply.Whole))
-                    .findFirst();
-            if (refusal.isPresent()) {
-                fail(why(PlanObstacle.NOT_EMPTIED, step.node(), said(refusal.get())));
-                return;
+        List<NodeReply> replies = io.askAll(questions);
+        for (int i = 0; i < replies.size(); i++) {
+            if (!(replies.get(i) instanceof NodeReply.Whole found)) {
+                throw new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(replies.get(i)));
+            } else if (found.value() == 0) {
+                missing.add(sought.get(i));
             }
-            for (int i = 0; i < replies.size(); i++) {
-                if (replies.get(i) instanceof NodeReply.Whole found && found.value() == 0) {
-                    note(sought.get(i));
-                }
-            }
-            goOn(cluster, next);
-        });
+        }
+        return missing;
     }
 
-    private Optional<NodeAddress> owner(ClusterTopology cluster, int slot) {
+    private Optional<NodeId> owner(ClusterTopology cluster, int slot) {
         return cluster.masters().stream()
-                .filter(master ->
-                        master.slots().contains(slot) && step.masters().contains(master.id()))
+                .filter(master -> master.slots().contains(slot) && step.masters().contains(master.id()))
                 .findFirst()
-                .map(master -> addressOf(master.id()));
-    }
-
-    private void note(byte[] key) {
-        missing++;
-        example = example.isEmpty() ? KeyName.of(key) : example;
-    }
-
-    private void goOn(ClusterTopology cluster, String next) {
-        if (!next.equals("0")) {
-            scan(cluster, next);
-        } else if (databases.size() > 1) {
-            databases.removeFirst();
-            scan(cluster, "0");
-        } else if (missing > 0) {
-            fail(why(PlanObstacle.KEYS_ONLY_THERE, step.node(), missing, example));
-        } else {
-            empty();
-        }
-    }
-
-    private void empty() {
-        List<NodeCommand> orders = List.of(NodeCommand.of("FLUSHALL"), NodeCommand.of("CLUSTER", "RESET", "SOFT"));
-        order(
-                step.node(),
-                orders,
-                PlanObstacle.NOT_EMPTIED,
-                () -> renewFile(step.node(), false, () -> completeWithFile(step.node())));
+                .map(ClusterNode::id);
     }
 }

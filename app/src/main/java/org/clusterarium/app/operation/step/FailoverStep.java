@@ -1,5 +1,9 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,29 +21,17 @@ import org.clusterarium.model.topology.NodeAddress;
  * {@link PlanStep.Failover}. A replica that took over some node timeouts ago gets no votes for it again, and its master waits in vain for five seconds. So an
  * agreed failover that is not over within a second is made without votes: the master's clients wait until the replica has everything, then it takes over.
  */
-final class FailoverStep extends NodeStep {
-    /** How long a server tries it ({@code CLUSTER_MF_TIMEOUT}, 5 s), and a little more. */
-    private static final long ATTEMPT_SECONDS = 6;
+record FailoverStep(StepContext context, PlanStep.Failover step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    private static final long PATIENCE_SECONDS = 40;
-    /** Clients go on by themselves then, even without this program. */
-    private static final long HOLD_SECONDS = 10;
+    /** How long a server tries a failover ({@code CLUSTER_MF_TIMEOUT}, 5 s), and a little more. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(6);
+
+    private static final Duration VOTES = Duration.ofSeconds(1);
+    private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** If the replica does not have everything by then, the master's clients go on. */
-    private static final long CATCH_UP_SECONDS = 4;
-
-    private final PlanStep.Failover step;
-    private final List<NodeAddress> members;
-    private long nextOrder;
-    private boolean awaitsVotes;
-    private boolean isHolding;
-    private long heldSince;
-
-    FailoverStep(StepContext context, PlanStep.Failover step) {
-        super(context);
-        this.step = step;
-        members = context.members();
-    }
+    private static final Duration CATCH_UP = Duration.ofSeconds(4);
 
     @Override
     public void needs(RequiredRights rights) {
@@ -50,31 +42,60 @@ final class FailoverStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        views(members, this::look);
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Deadline lastAttempt = io.deadline(Duration.ZERO);
+        for (List<ClusterTopology> views = views(io); !isPromotedInAll(views); views = views(io)) {
+            boolean mayBegin = views.stream().allMatch(view -> isReady(view) && !isPromoted(view));
+            if (mayBegin && lastAttempt.isOver() && !deadline.isOver()) {
+                lastAttempt = io.deadline(ATTEMPT);
+                attempt(io);
+            } else {
+                deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+            }
+        }
     }
 
-    private void look(List<ClusterTopology> all) {
-        // a node that was told to forget the replica learns of it again in a minute
-        List<ClusterTopology> views = all.stream()
+    /**
+     * Asks for votes. Redis counts the votes of an earlier election again if a replica takes over twice within some node timeouts. Without a new epoch the others
+     * take that back, and what it acknowledged meanwhile is lost: findings/failover-back-and-forth-loses-writes.sh.
+     */
+    private void attempt(StepIo io) {
+        NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode()))).getLast();
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+        }
+        if (isOrderly() && !io.waitUntil(VOTES, () -> views(io).stream().anyMatch(this::isPromoted))) {
+            takeOverInPause(io);
+        }
+    }
+
+    /** The master's writers wait until all nodes know the new master: what it accepted before then would be lost. */
+    private void takeOverInPause(StepIo io) {
+        try (WritePause pause = new WritePause(io, step.master(), PAUSE)) {
+            Optional<NodeInfo> master = pause.begin() ? io.info(step.master()) : Optional.empty();
+            boolean isInSync = master.isPresent()
+                    && io.waitUntil(CATCH_UP, () -> hasCaughtUp(io, master.get().replicationOffset()))
+                    // a late reply of the replica proves nothing, because the pause may end before the takeover
+                    && pause.elapsed().toSeconds() <= CATCH_UP.toSeconds();
+            if (isInSync && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
+                io.waitUntil(pause.remaining(), () -> isPromotedInAll(views(io)));
+            }
+        }
+    }
+
+    private boolean hasCaughtUp(StepIo io, long offset) {
+        return io.info(step.replica())
+                .filter(replica -> replica.masterLinkUp() && replica.replicationOffset() >= offset)
+                .isPresent();
+    }
+
+    /** Without the views of nodes that were told to forget the replica. They learn of it again in a minute. */
+    private List<ClusterTopology> views(StepIo io) {
+        return io.views(context.members()).stream()
+                .map(NodeView::topology)
                 .filter(view -> view.node(step.replica()).isPresent())
                 .toList();
-        if (!views.isEmpty() && views.stream().allMatch(this::isPromoted)) {
-            release(this::complete);
-        } else if (isHolding && seconds() - heldSince < HOLD_SECONDS) {
-            // also if a stop is wanted: clients of the old master wait until it knows
-            afterShortPause(this::begin);
-        } else if (isHolding || views.stream().anyMatch(this::isPromoted)) {
-            again();
-        } else if (awaitsVotes && seconds() > nextOrder - ATTEMPT_SECONDS) {
-            hold();
-        } else if (seconds() >= nextOrder && views.stream().allMatch(this::isReady)) {
-            nextOrder = seconds() + ATTEMPT_SECONDS;
-            awaitsVotes = isOrderly();
-            askInTurn(step.replica(), orders(), replies -> heard(replies.getLast()));
-        } else {
-            again();
-        }
     }
 
     private boolean isOrderly() {
@@ -86,89 +107,19 @@ final class FailoverStep extends NodeStep {
         return !isOrderly() || view.follows(step.replica(), step.master());
     }
 
-    /**
-     * Redis counts the votes of an earlier election again if a replica takes over twice within some node timeouts. Without a new epoch the others take that back,
-     * and what it acknowledged meanwhile is lost: findings/failover-back-and-forth-loses-writes.sh.
-     */
-    private List<NodeCommand> orders() {
-        return List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode()));
+    private boolean isPromotedInAll(List<ClusterTopology> views) {
+        return !views.isEmpty() && views.stream().allMatch(this::isPromoted);
     }
+
     /** Whether the replica is a master in this view, and the old master has no slots. */
     private boolean isPromoted(ClusterTopology view) {
-        boolean otherGaveAll = view.node(step.master())
-                .map(ClusterNode::slots)
-                .filter(slots -> !slots.isEmpty())
-                .isEmpty();
-        return otherGaveAll
+        return view.slotsOf(step.master()).isEmpty()
                 && view.node(step.replica()).filter(ClusterNode::isMaster).isPresent();
-    }
-
-    private void heard(NodeReply reply) {
-        if (reply.isOk()) {
-            again();
-        } else {
-            fail(why(PlanObstacle.NO_TAKEOVER, step.replica(), said(reply)));
-        }
-    }
-
-    private void hold() {
-        awaitsVotes = false;
-        isHolding = true;
-        heldSince = seconds();
-        NodeCommand pause =
-                NodeCommand.of("CLIENT", "PAUSE", Long.toString(TimeUnit.SECONDS.toMillis(HOLD_SECONDS)), "WRITE");
-        askInTurn(step.master(), List.of(pause, INFO), replies -> {
-            Optional<NodeInfo> master = replies.getLast().text().map(NodeInfo::parse);
-            if (replies.getFirst().isOk() && master.isPresent()) {
-                catchUp(master.get().replicationOffset());
-            } else {
-                release(this::again);
-            }
-        });
-    }
-
-    /** @param offset all that the master has written */
-    private void catchUp(long offset) {
-        ask(step.replica(), INFO, reply -> {
-            Optional<NodeInfo> replica = reply.text().map(NodeInfo::parse);
-            if (seconds() - heldSince > CATCH_UP_SECONDS) {
-                release(this::again);
-            } else if (replica.filter(info -> info.masterLinkUp() && info.replicationOffset() >= offset)
-                    .isPresent()) {
-                takeOver();
-            } else {
-                afterShortPause(() -> catchUp(offset));
-            }
-        });
-    }
-
-    /** The master's clients wait until it knows: what it took before then would be lost. */
-    private void takeOver() {
-        ask(step.replica(), failover(FailoverMode.TAKEOVER), reply -> {
-            if (reply.isOk()) {
-                begin();
-            } else {
-                release(this::again);
-            }
-        });
-    }
-
-    private void release(Runnable next) {
-        if (isHolding) {
-            isHolding = false;
-            ask(step.master(), NodeCommand.of("CLIENT", "UNPAUSE"), reply -> next.run());
-        } else {
-            next.run();
-        }
     }
 
     private static NodeCommand failover(FailoverMode mode) {
         return mode.wireText().isEmpty()
                 ? NodeCommand.of("CLUSTER", "FAILOVER")
                 : NodeCommand.of("CLUSTER", "FAILOVER", mode.wireText());
-    }
-
-    private void again() {
-        laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.NOT_PROMOTED, step.replica()));
     }
 }

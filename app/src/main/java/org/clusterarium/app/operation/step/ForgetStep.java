@@ -1,5 +1,10 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import java.util.HashSet;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import java.util.Optional;
+import org.clusterarium.model.plan.Reason;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,20 +20,9 @@ import org.clusterarium.model.topology.NodeId;
  * {@link PlanStep.Forget}: all are told at once, and nodes that could not be told are told again, as long as the first ones are still banned from
  * learning of the node. Then no node may know it any more.
  */
-final class ForgetStep extends NodeStep {
-    private static final long MILLIS_PER_SECOND = 1_000;
+record ForgetStep(PlanStep.Forget step) implements Step {
     /** Some seconds less than the ban, for the way. */
-    private static final long PATIENCE_SECONDS = PlanStep.FORGET_WINDOW_MILLIS / MILLIS_PER_SECOND - 5;
-
-    private final NodeId node;
-    private final List<NodeId> by;
-    private final Set<NodeId> told = new TreeSet<>();
-
-    ForgetStep(StepContext context, PlanStep.Forget step) {
-        super(context);
-        node = step.node();
-        by = step.by();
-    }
+    private static final Duration TIMEOUT = Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
 
     static NodeCommand command(NodeId node) {
         return NodeCommand.of("CLUSTER", "FORGET", node.value());
@@ -36,49 +30,52 @@ final class ForgetStep extends NodeStep {
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.atEach(by, "cluster|nodes", "cluster|forget");
+        rights.atEach(step.by(), "cluster|nodes", "cluster|forget");
     }
 
     @Override
-    public void begin() {
-        List<NodeId> asked = by.stream().filter(one -> !told.contains(one)).toList();
-        askEach(asked.stream().map(this::addressOf).toList(), command(node), replies -> {
-            Object refusal = "";
-            for (int i = 0; i < replies.size(); i++) {
-                NodeReply reply = replies.get(i);
-                if (reply.isOk() || isUnknown(reply)) {
-                    told.add(asked.get(i));
-                } else {
-                    refusal = why(PlanObstacle.NODE_SAYS, asked.get(i), said(reply));
-                }
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Set<NodeId> untold = new HashSet<>(step.by());
+        while (true) {
+            Optional<Reason> problem = forget(io, untold).or(() -> verify(io, untold));
+            if (problem.isEmpty()) {
+                return;
             }
-            verify(refusal);
-        });
+            deadline.retry(problem.get());
+        }
+    }
+
+    /** Sends CLUSTER FORGET to the untold nodes, and takes those out that accept it. Returns the last refusal. */
+    private Optional<Reason> forget(StepIo io, Set<NodeId> untold) {
+        List<NodeId> nodes = step.by().stream().filter(untold::contains).toList();
+        List<NodeReply> replies = io.askEach(nodes.stream().map(io.context()::addressOf).toList(), command(step.node()));
+        Optional<Reason> refusal = Optional.empty();
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).isOk() || isUnknown(replies.get(i))) {
+                untold.remove(nodes.get(i));
+            } else {
+                refusal = Optional.of(Reason.of(PlanObstacle.NODE_SAYS, nodes.get(i), Reason.said(replies.get(i))));
+            }
+        }
+        return refusal.map(reason -> Reason.of(PlanObstacle.NOT_FORGOTTEN, step.node(), reason));
     }
 
     private static boolean isUnknown(NodeReply reply) {
         return reply instanceof NodeReply.Failure refused && refused.message().contains("Unknown node");
     }
 
-    private void verify(Object refusal) {
-        if (told.size() < by.size()) {
-            laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.NOT_FORGOTTEN, node, refusal));
-            return;
+    /** Adds the nodes that have learnt of the node again to the untold ones. Returns why the step is not done. */
+    private Optional<Reason> verify(StepIo io, Set<NodeId> untold) {
+        List<NodeView> views = io.views(step.by().stream().map(io.context()::addressOf).toList());
+        if (views.size() < step.by().size()) {
+            return Optional.of(Reason.of(PlanObstacle.FORGET_UNCONFIRMED, step.node()));
         }
-        views(by.stream().map(this::addressOf).toList(), views -> {
-            List<NodeId> remembering = views.stream()
-                    .filter(view -> Membership.isListed(view, node))
-                    .flatMap(view -> view.myself().stream())
-                    .map(ClusterNode::id)
-                    .toList();
-            if (views.size() < by.size()) {
-                laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.FORGET_UNCONFIRMED, node));
-            } else if (remembering.isEmpty()) {
-                complete();
-            } else {
-                told.removeAll(remembering);
-                laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.LEARNT_AGAIN, remembering, node));
-            }
-        });
+        List<NodeId> remembering = views.stream()
+                .filter(view -> Membership.isListed(view.topology(), step.node()))
+                .map(NodeView::observer)
+                .toList();
+        untold.addAll(remembering);
+        return remembering.isEmpty() ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));
     }
 }

@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.deployment.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,25 +14,8 @@ import org.clusterarium.model.topology.NodeId;
  * {@link PlanStep.HandOver}: notes how the servers are, then waits for the person who works on them. Meanwhile it notes servers that start without
  * their keys.
  */
-final class HandOverStep extends NodeStep {
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    private final List<NodeId> nodes;
-    private final List<NodeId> unknown;
-    private final List<Noted> known;
-    private final List<Noted> notes = new ArrayList<>();
-    private boolean isWaiting;
-
-    HandOverStep(StepContext context, PlanStep.HandOver step) {
-        super(context);
-        // since a note from before an interruption, a server may have been restarted
-        List<Noted> earlier = context.notes();
-        nodes = step.nodes();
-        known = new ArrayList<>(earlier);
-        unknown = nodes.stream()
-                .filter(node -> earlier.stream().noneMatch(note -> note.node().equals(node)))
-                .toList();
-    }
+record HandOverStep(PlanStep.HandOver step) implements Step {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     @Override
     public void needs(RequiredRights rights) {
@@ -38,57 +23,37 @@ final class HandOverStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        List<Question> questions = unknown.stream()
-                .flatMap(node -> ServerNotes.QUESTIONS.stream().map(command -> new Question(addressOf(node), command)))
+    public void run(StepIo io) {
+        // since a note from before an interruption, a server may have been restarted
+        List<Noted> known = new ArrayList<>(io.context().notes());
+        List<NodeId> unknown = step.nodes().stream()
+                .filter(node -> known.stream().noneMatch(note -> note.node().equals(node)))
                 .toList();
-        askPatiently(questions, replies -> {
-            int each = ServerNotes.QUESTIONS.size();
-            for (int i = 0; i < unknown.size(); i++) {
-                ServerNotes.read(unknown.get(i), false, replies.subList(i * each, (i + 1) * each))
-                        .ifPresent(this::note);
-            }
-            isWaiting = true;
-            nodes.stream().filter(new RestartCheck(known, "")::keepsData).forEach(this::watch);
-        });
+        List<List<NodeReply>> replies = ServerNotes.ask(io, unknown, ServerNotes.QUESTIONS);
+        for (int i = 0; i < unknown.size(); i++) {
+            ServerNotes.read(unknown.get(i), false, replies.get(i)).ifPresent(server -> note(io, server, known));
+        }
+        List<NodeId> withData = step.nodes().stream().filter(new RestartCheck(known, "")::keepsData).toList();
+        io.progress().waitsForPerson = true;
+        while (!io.takeProceed()) {
+            io.checkStop();
+            noteEmptyServers(io, withData, known);
+            io.sleep(POLL_INTERVAL);
+        }
     }
 
-    private void watch(NodeId node) {
-        askPatiently(List.of(new Question(addressOf(node), INFO)), replies -> {
-            ServerNotes.read(node, false, replies)
-                    .filter(now -> now.keys() == 0 && !ServerNotes.isLoading(replies) && !known.contains(now))
-                    .ifPresent(this::note);
-            if (!isFinished()) {
-                later(PAUSE_NANOS, () -> watch(node));
-            }
-        });
+    private static void noteEmptyServers(StepIo io, List<NodeId> nodes, List<Noted> known) {
+        List<List<NodeReply>> replies = ServerNotes.ask(io, nodes, List.of(StepIo.INFO));
+        for (int i = 0; i < nodes.size(); i++) {
+            boolean isLoading = ServerNotes.isLoading(replies.get(i));
+            ServerNotes.read(nodes.get(i), false, replies.get(i))
+                    .filter(now -> now.keys() == 0 && !isLoading && !known.contains(now))
+                    .ifPresent(server -> note(io, server, known));
+        }
     }
 
-    private void note(Noted server) {
+    private static void note(StepIo io, Noted server, List<Noted> known) {
         known.add(server);
-        notes.add(server);
-    }
-
-    @Override
-    public List<Noted> takeNotes() {
-        List<Noted> taken = List.copyOf(notes);
-        notes.clear();
-        return taken;
-    }
-
-    @Override
-    public boolean waitsForPerson() {
-        return isWaiting && !isFinished();
-    }
-
-    @Override
-    public void proceed() {
-        complete();
-    }
-
-    @Override
-    public void stop() {
-        super.stop();
-        stopsHere();
+        io.progress().notes.add(server);
     }
 }

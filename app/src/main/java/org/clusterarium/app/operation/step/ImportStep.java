@@ -30,41 +30,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link PlanStep.ImportKeys}: the source is scanned, and sends what was found to the owners of the slots.
  */
-final class ImportStep extends NodeStep {
+final class ImportStep implements Step {
     /** Few enough that they fit into one piece of commands even if each goes alone. */
     private static final int SCANNED = 500;
 
-    private static final int MOST_ATTEMPTS = 50;
+    private static final int MAX_ATTEMPTS = 50;
 
+    private final StepContext context;
     private final PlanStep.ImportKeys step;
-    private final List<NodeAddress> members;
     private final boolean replaces;
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
-    private List<Verification> results = List.of();
+
     private List<NodeId> masters = List.of();
-    private String cursor = "0";
     private BatchSize size = BatchSize.FIRST;
     private int attempts;
-    private long moved;
-    private long found;
+
     /** Whether the cluster may have had keys before. */
     private boolean mayClash;
 
     ImportStep(StepContext context, PlanStep.ImportKeys step) {
-        super(context);
+        this.context = context;
         this.step = step;
-        members = context.members();
         replaces = step.replace() || context.options().move().replace();
-    }
-
-    @Override
-    public long movedKeys() {
-        return moved;
-    }
-
-    @Override
-    public long foundKeys() {
-        return found;
     }
 
     /** Some keys of one owner, as they are sent. */
@@ -79,10 +66,10 @@ final class ImportStep extends NodeStep {
             rights.at(step.source(), "dump");
         }
         String restore = isSourceClustered() ? "restore-asking" : "restore";
-        for (ClusterNode master : context().now().masters()) {
+        for (ClusterNode master : context.now().masters()) {
             if (!master.slots().isEmpty()) {
-                rights.at(master.id(), "info", "select", "type", restore).database(addressOf(master.id()), step.into());
-                rights.atEach(context().replicasOf(master.id()), "info");
+                rights.at(master.id(), "info", "select", "type", restore).database(context.addressOf(master.id()), step.into());
+                rights.atEach(context.replicasOf(master.id()), "info");
                 if (!replaces) {
                     rights.at(master.id(), "dump", "exists");
                 }
@@ -91,7 +78,7 @@ final class ImportStep extends NodeStep {
     }
 
     private boolean isSourceClustered() {
-        return context()
+        return context
                 .gateway()
                 .send(step.source(), NodeCommand.of("INFO", "cluster"))
                 .exceptionally(refused -> new NodeReply.Nothing())
@@ -104,25 +91,31 @@ final class ImportStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        learnOwners(() -> askEach(masters.stream().map(this::addressOf).toList(), INFO, replies -> {
-            mayClash = !replies.stream().allMatch(ImportStep::hasNoKeys);
-            checkOwners(this::scan);
-        }));
+    public void run(StepIo io) {
+        learnOwners(io);
+        mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
+                .allMatch(ImportStep::hasNoKeys);
+        checkOwners(io);
+        String cursor = "0";
+        do {
+            io.checkStop();
+            List<NodeReply> page = scan(io, cursor);
+            cursor = page.get(0).text().orElse("0");
+            List<byte[]> left = bring(io, page.get(1).texts(), false);
+            while (!left.isEmpty()) {
+                left = bring(io, left, true);
+            }
+            checkOwners(io);
+        } while (!cursor.equals("0"));
     }
 
-    /** Goes on unless a master has evicted keys, or a replica has refused some. */
-    private void checkOwners(Runnable then) {
+    /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
+    private void checkOwners(StepIo io) {
         List<NodeId> asked = masters;
-        hear(CompletableFuture.supplyAsync(() -> context().targets.check(asked), Thread::startVirtualThread), found -> {
-            results = found;
-            Verification.firstFailure(found).ifPresentOrElse(this::fail, then);
+        io.progress().verifications = io.inBackground(() -> context.targets.check(asked));
+        Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
+            throw new RefusedException(loss);
         });
-    }
-
-    @Override
-    public List<Verification> verifications() {
-        return results;
     }
 
     private static boolean hasNoKeys(NodeReply keyspace) {
@@ -131,132 +124,110 @@ final class ImportStep extends NodeStep {
                 .isPresent();
     }
 
-    private void learnOwners(Runnable then) {
-        nodeViews(members, views -> {
-            ClusterTopology topology = MergedView.of(views);
-            for (ClusterNode master : topology.masters()) {
-                master.slots().stream().forEach(slot -> owners[slot] = master.id());
+    private void learnOwners(StepIo io) {
+        ClusterTopology topology = MergedView.of(io.views(context.members()));
+        for (ClusterNode master : topology.masters()) {
+            master.slots().stream().forEach(slot -> owners[slot] = master.id());
+        }
+        masters = topology.owners().stream().map(ClusterNode::id).toList();
+    }
+
+    /** Returns the next cursor and the keys. */
+    private List<NodeReply> scan(StepIo io, String cursor) {
+        while (true) {
+            io.awaitThrottle();
+            int count = Math.min(SCANNED, context.throttle().mostKeys());
+            NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
+            NodeReply page = io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
+            if (page.items().size() == 2) {
+                return page.items();
             }
-            masters = topology.owners().stream().map(ClusterNode::id).toList();
-            then.run();
-        });
-    }
-
-    private void scan() {
-        inPace(this::scanNow);
-    }
-
-    private void scanNow() {
-        int most = Math.min(SCANNED, context().throttle().mostKeys());
-        NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(most));
-        askIn(step.database(), step.source(), List.of(scan), replies -> {
-            if (replies.get(0) instanceof NodeReply.Sequence answer
-                    && answer.items().size() == 2) {
-                cursor = answer.items().get(0).text().orElse("0");
-                bring(answer.items().get(1).texts(), false, () -> checkOwners(this::nextScan));
-            } else {
-                again(this::scan, why(PlanObstacle.SOURCE_LISTS_NOTHING, said(replies.get(0))));
-            }
-        });
-    }
-
-    private void nextScan() {
-        if (cursor.equals("0")) {
-            complete();
-        } else if (!stopsHere()) {
-            scan();
+            retry(io, Reason.of(PlanObstacle.SOURCE_LISTS_NOTHING, Reason.said(page)));
         }
     }
 
     /**
-     * Keys that the cluster has already are left out if it has the same value: an import before this one may have brought them.
+     * Sends keys, and returns those that must be tried again. Keys that the cluster has with the same value are left out: an earlier import may have brought them.
      *
-     * @param isSecond whether they may have arrived a moment ago
+     * @param isRepeated whether they may have arrived a moment ago
      */
-    private void bring(List<byte[]> keys, boolean isSecond, Runnable then) {
-        context().throttle().sent(keys.size(), System.nanoTime());
+    private List<byte[]> bring(StepIo io, List<byte[]> keys, boolean isRepeated) {
+        context.throttle().sent(keys.size(), System.nanoTime());
         if (!mayClash || replaces) {
-            send(keys, replaces, then);
-            return;
+            return migrate(io, keys, replaces);
         }
-        KeyClashes clashes = new KeyClashes(context().gateway(), step, key -> addressOf(ownerOf(key)));
-        hear(clashes.among(keys), both -> {
-            if (both.trouble().isPresent()) {
-                Reason reason = said(both.trouble().get());
-                if (isTransient(both.trouble().get()) || !both.trouble().get().answered()) {
-                    again(() -> learnOwners(() -> bring(keys, isSecond, then)), reason);
-                } else {
-                    fail(why(PlanObstacle.TARGET_SAYS, reason));
-                }
-                return;
-            }
-            if (both.different().isPresent()) {
-                fail(both.different().get());
-                return;
-            }
-            // the source keeps no key that the cluster has, unless it is copied
-            List<byte[]> there = step.copy() ? List.of() : both.same();
-            send(
-                    both.missing(),
-                    false,
-                    () -> send(there, true, () -> {
-                        moved -= there.size();
-                        if (isSecond) {
-                            moved += both.same().size();
-                        } else {
-                            found += both.same().size();
-                        }
-                        then.run();
-                    }));
-        });
+        KeyClashes clashes = findClashes(io, keys);
+        List<byte[]> unsent = migrate(io, clashes.missing(), false);
+        if (!step.copy()) {
+            // the source keeps no key that the cluster has
+            long moved = io.progress().movedKeys;
+            unsent.addAll(migrate(io, clashes.same(), true));
+            io.progress().movedKeys = moved;
+        }
+        if (isRepeated) {
+            io.progress().movedKeys += clashes.same().size();
+        } else {
+            io.progress().foundKeys += clashes.same().size();
+        }
+        return unsent;
     }
 
-    private void send(List<byte[]> keys, boolean replace, Runnable then) {
-        if (keys.isEmpty()) {
-            then.run();
-            return;
+    private KeyClashes findClashes(StepIo io, List<byte[]> keys) {
+        KeyClashes.Finder finder = new KeyClashes.Finder(io, step, key -> context.addressOf(ownerOf(key)));
+        while (true) {
+            KeyClashes clashes = finder.among(keys);
+            if (clashes.trouble().isEmpty()) {
+                return clashes;
+            }
+            NodeReply trouble = clashes.trouble().get();
+            if (trouble.answered() && !isTransient(trouble)) {
+                throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.said(trouble));
+            }
+            retry(io, Reason.said(trouble));
+            learnOwners(io);
         }
-        List<String> options = Stream.concat(
-                        step.copy() ? Stream.of("COPY") : Stream.empty(),
-                        replace ? Stream.of("REPLACE") : Stream.empty())
-                .toList();
+    }
+
+    /** Sends MIGRATE to the source. Returns the keys that must be tried again, after a pause if there are any. */
+    private List<byte[]> migrate(StepIo io, List<byte[]> keys, boolean replace) {
+        List<byte[]> unsent = new ArrayList<>();
+        if (keys.isEmpty()) {
+            return unsent;
+        }
         List<Batch> batches = batches(keys);
-        List<NodeCommand> commands = batches.stream()
-                .map(batch -> context()
-                        .routes()
-                        .migrateTo(batch.owner(), step.source())
-                        .of(batch.keys(), step.into(), size.timeoutMillis(), options))
-                .toList();
-        askIn(step.database(), step.source(), commands, replies -> {
-            List<byte[]> unsent = new ArrayList<>();
-            Optional<NodeReply> trouble = Optional.empty();
-            for (int i = 0; i < replies.size(); i++) {
-                if (replies.get(i).isOk()) {
-                    moved += batches.get(i).keys().size();
-                } else {
-                    unsent.addAll(batches.get(i).keys());
-                    trouble = Optional.of(replies.get(i));
-                }
-            }
-            if (trouble.isEmpty()) {
-                attempts = 0;
-                then.run();
-                return;
-            }
-            Outcome outcome = Outcome.of(trouble.get());
-            Reason reason = said(trouble.get());
-            if (outcome == Outcome.KEY_EXISTS) {
-                // clients write to the cluster meanwhile
-                mayClash = true;
-                again(() -> bring(unsent, true, then), reason);
-            } else if (isTransient(trouble.get())) {
-                size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
-                mayClash = true;
-                again(() -> learnOwners(() -> bring(unsent, true, then)), reason);
+        List<NodeReply> replies =
+                io.askIn(step.database(), step.source(), batches.stream().map(batch -> command(batch, replace)).toList());
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).isOk()) {
+                io.progress().movedKeys += batches.get(i).keys().size();
             } else {
-                fail(why(PlanObstacle.SOURCE_WITHHOLDS, reason));
+                unsent.addAll(batches.get(i).keys());
             }
-        });
+        }
+        StepIo.refusal(replies.reversed()).ifPresentOrElse(trouble -> recover(io, trouble), () -> attempts = 0);
+        return unsent;
+    }
+
+    private NodeCommand command(Batch batch, boolean replace) {
+        List<String> options = Stream.concat(
+                        step.copy() ? Stream.of("COPY") : Stream.empty(), replace ? Stream.of("REPLACE") : Stream.empty())
+                .toList();
+        return context.routes().migrateTo(batch.owner(), step.source()).of(batch.keys(), step.into(), size.timeoutMillis(), options);
+    }
+
+    /** Prepares the next attempt after an error of MIGRATE. Throws {@link RefusedException} if that would not help. */
+    private void recover(StepIo io, NodeReply trouble) {
+        Outcome outcome = Outcome.of(trouble);
+        if (outcome != Outcome.KEY_EXISTS && !isTransient(trouble)) {
+            throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.said(trouble));
+        }
+        // clients write to the cluster meanwhile, or some of the keys have arrived
+        mayClash = true;
+        size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
+        retry(io, Reason.said(trouble));
+        if (outcome != Outcome.KEY_EXISTS) {
+            learnOwners(io);
+        }
     }
 
     private NodeId ownerOf(byte[] key) {
@@ -289,12 +260,10 @@ final class ImportStep extends NodeStep {
                 || List.of("MOVED", "ASK", "IOERR").contains(MigrateCommand.errorCode(trouble));
     }
 
-    private void again(Runnable next, Reason reason) {
-        attempts++;
-        if (attempts == MOST_ATTEMPTS) {
-            fail(reason);
-        } else {
-            later(next);
+    private void retry(StepIo io, Reason reason) {
+        if (++attempts == MAX_ATTEMPTS) {
+            throw new RefusedException(reason);
         }
+        io.sleep(StepIo.POLL_INTERVAL);
     }
 }

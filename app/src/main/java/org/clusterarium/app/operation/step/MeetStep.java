@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.topology.ClusterTopology;
+import java.time.Duration;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,65 +20,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * {@link PlanStep.Meet}. A handshake that is not over within the node timeout is forgotten ({@code cluster.c}, clusterCron), without a word to the node that
  * asked for it: so it is asked for until the node knows the other.
  */
-final class MeetStep extends FileStep {
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private final PlanStep.Meet step;
-
-    private long askedNanos;
-    private Optional<Membership.Lack> missing = Optional.empty();
-    private boolean isAlone;
-
-    MeetStep(StepContext context, PlanStep.Meet step) {
-        super(context);
-
-        this.step = step;
-    }
-
-    @Override
-    public void needs(RequiredRights rights) {
-        rights.at(step.node(), "cluster|nodes", "cluster|meet").at(step.other(), "cluster|nodes");
-    }
-
-    @Override
-    public void begin() {
-        view(
-                step.node(),
-                own -> view(step.other(), others -> {
-                    isAlone = own.nodes().size() == 1;
-                    if (Membership.areRivals(own, others)) {
-                        fail(why(PlanObstacle.TWO_CLUSTERS, step.node(), step.other()));
-                    } else {
-                        ask(step.node(), AgreementStep.STATE, this::noteFresh);
-                    }
-                }));
-    }
-
-    /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
-    private void noteFresh(NodeReply state) {
-        if (state.text()
-                .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
-                .isPresent()) {
-            context().fresh.add(step.node());
-        }
-        if (isAlone) {
-            renewFile(step.node(), true, this::meet);
-        } else {
-            meet();
-        }
-    }
-
-    private void meet() {
-        NodeCommand command = command(addressOf(step.other()));
-        ask(step.node(), command, reply -> {
-            if (reply.isOk()) {
-                askedNanos = System.nanoTime();
-                look();
-            } else {
-                fail(why(PlanObstacle.REFUSES, step.node(), command.words(), said(reply)));
-            }
-        });
-    }
+record MeetStep(PlanStep.Meet step) implements Step {
+    private static final Duration MEET_INTERVAL = Duration.ofSeconds(1);
 
     /** The bus port is named only where it is not the usual one: servers before 4.0 know no third argument. */
     static NodeCommand command(NodeAddress other) {
@@ -86,27 +32,63 @@ final class MeetStep extends FileStep {
                 : NodeCommand.of("CLUSTER", "MEET", other.host(), port, Integer.toString(other.busPort()));
     }
 
-    /** Both must list each other and be linked: the bus port of one of them may be closed to the other, or one may refuse the other for a minute. */
-    private void look() {
-        nodeViews(List.of(addressOf(step.node()), addressOf(step.other())), views -> {
-            missing = Membership.of(views).between(step.node(), step.other());
-            if (missing.isEmpty()) {
-                completeWithFile(step.node());
-            } else {
-                boolean isLongAgo = System.nanoTime() - askedNanos > AGAIN_NANOS;
-                laterWithin(
-                        AgreementStep.PATIENCE_SECONDS,
-                        missing.get() == Membership.Lack.UNLISTED && isLongAgo ? this::meet : this::look,
-                        why(PlanObstacle.NOT_MET, step.node(), step.other()));
-            }
-        });
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|meet").at(step.other(), "cluster|nodes");
     }
 
     @Override
-    public Optional<Reason> awaited() {
-        return isFinished() || seconds() == 0
-                ? Optional.empty()
-                : missing.map(lack -> Agreement.inTime(
-                        Agreement.reason(new Membership.Gap(step.node(), lack, List.of(step.other()))), seconds()));
+    public void run(StepIo io) {
+        ClusterTopology own = io.view(step.node());
+        if (Membership.areRivals(own, io.view(step.other()))) {
+            throw new RefusedException(PlanObstacle.TWO_CLUSTERS, step.node(), step.other());
+        }
+        noteFresh(io);
+        DataFile file = new DataFile(io, step.node());
+        if (own.nodes().size() == 1) {
+            file.beginRenewal(true);
+        }
+        meetUntilLinked(io);
+        file.awaitWritten();
+    }
+
+    /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
+    private void noteFresh(StepIo io) {
+        NodeReply state = io.ask(step.node(), AgreementStep.STATE);
+        if (state.text().filter(text -> ClusterInfo.parse(text).currentEpoch() == 0).isPresent()) {
+            io.context().fresh.add(step.node());
+        }
+    }
+
+    private void meetUntilLinked(StepIo io) {
+        Deadline deadline = io.deadline(AgreementStep.TIMEOUT);
+        meet(io);
+        Deadline nextMeet = io.deadline(MEET_INTERVAL);
+        for (Optional<Membership.Lack> lack = lack(io); lack.isPresent(); lack = lack(io)) {
+            long seconds = io.elapsed().toSeconds();
+            Reason gap = Agreement.reason(new Membership.Gap(step.node(), lack.get(), List.of(step.other())));
+            io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.inTime(gap, seconds));
+            boolean isForgotten = lack.get() == Membership.Lack.UNLISTED && nextMeet.isOver();
+            deadline.retry(Reason.of(PlanObstacle.NOT_MET, step.node(), step.other()));
+            if (isForgotten) {
+                meet(io);
+                nextMeet.restart();
+            }
+        }
+        io.progress().awaited = Optional.empty();
+    }
+
+    private void meet(StepIo io) {
+        NodeCommand command = command(io.context().addressOf(step.other()));
+        NodeReply reply = io.ask(step.node(), command);
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply));
+        }
+    }
+
+    /** Both must list each other and be linked: the bus port of one of them may be closed to the other, or one may refuse the other for a minute. */
+    private Optional<Membership.Lack> lack(StepIo io) {
+        List<NodeAddress> both = List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
+        return Membership.of(io.views(both)).between(step.node(), step.other());
     }
 }

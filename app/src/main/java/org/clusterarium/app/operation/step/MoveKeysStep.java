@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -11,13 +13,11 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** {@link PlanStep.MoveKeys}. A key that the owner has as well goes only if it is the same there. */
-final class MoveKeysStep extends MisplacedKeysStep {
+final class MoveKeysStep implements Step {
     private final PlanStep.MoveKeys step;
     private BatchSize size = BatchSize.FIRST;
-    private long moved;
 
-    MoveKeysStep(StepContext context, PlanStep.MoveKeys step) {
-        super(context, step.source(), step.owner(), step.slots());
+    MoveKeysStep(PlanStep.MoveKeys step) {
         this.step = step;
     }
 
@@ -37,66 +37,57 @@ final class MoveKeysStep extends MisplacedKeysStep {
     }
 
     @Override
-    public long movedKeys() {
-        return moved;
+    public void run(StepIo io) {
+        MisplacedKeys strays = new MisplacedKeys(io, step.source(), step.owner(), step.slots());
+        strays.open();
+        for (List<byte[]> keys = next(io, strays); !keys.isEmpty(); keys = next(io, strays)) {
+            migrate(io, strays, keys, List.of());
+        }
+        strays.close();
     }
 
-    @Override
-    int mostKeys() {
-        return Math.min(size.keys(), context().throttle().mostKeys());
+    private List<byte[]> next(StepIo io, MisplacedKeys strays) {
+        return strays.next(Math.min(size.keys(), io.context().throttle().mostKeys()));
     }
 
-    @Override
-    void handle(List<byte[]> keys) {
-        migrate(keys, List.of());
-    }
-
-    private void migrate(List<byte[]> keys, List<String> options) {
-        NodeAddress source = addressOf(step.source());
-        int database = place().database();
-        NodeCommand migrate =
-                context().routes().migrateTo(step.owner(), source).of(keys, database, size.timeoutMillis(), options);
-        context().throttle().sent(keys.size(), System.nanoTime());
-        askIn(database, source, List.of(migrate), replies -> {
-            NodeReply reply = replies.getFirst();
-            switch (MigrateCommand.Outcome.of(reply)) {
-                case KEY_EXISTS -> compare(keys);
-                case REFUSED, RELEASED ->
-                    fail(why(PlanObstacle.KEYS_STAY, Integer.toString(place().slot()), said(reply)));
-                case TIMED_OUT -> {
-                    size = size.afterTimeout();
-                    again(why(PlanObstacle.MOVE_TOO_SLOW));
-                }
-                case TRY_AGAIN, NO_REPLY -> again(said(reply));
-                default -> {
-                    moved += keys.size();
-                    progressed();
-                    list();
-                }
+    private void migrate(StepIo io, MisplacedKeys strays, List<byte[]> keys, List<String> options) {
+        StepContext context = io.context();
+        NodeCommand migrate = context.routes()
+                .migrateTo(step.owner(), context.addressOf(step.source()))
+                .of(keys, strays.database(), size.timeoutMillis(), options);
+        context.throttle().sent(keys.size(), System.nanoTime());
+        NodeReply reply = strays.ask(List.of(migrate)).getFirst();
+        switch (MigrateCommand.Outcome.of(reply)) {
+            case KEY_EXISTS -> replaceSame(io, strays, keys);
+            case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.said(reply)));
+            case TIMED_OUT -> {
+                size = size.afterTimeout();
+                strays.retry(Reason.of(PlanObstacle.MOVE_TOO_SLOW));
             }
-        });
+            case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.said(reply));
+            default -> {
+                io.progress().movedKeys += keys.size();
+                strays.noteProgress();
+            }
+        }
     }
 
-    /** Those that are there and the same may be sent over what is there; others stay. */
-    private void compare(List<byte[]> keys) {
-        dumpBoth(keys, (lying, owned) -> {
-            List<byte[]> same = new ArrayList<>();
-            boolean anyStays = false;
-            for (int i = 0; i < keys.size(); i++) {
-                if (SameCopies.areSame(lying.get(i), owned.get(i))) {
-                    same.add(keys.get(i));
-                } else if (owned.get(i) instanceof NodeReply.Text) {
-                    stays(keys.get(i));
-                    anyStays = true;
-                }
+    /** Keys that the owner has with the same value may be sent over what is there; those with another value stay. */
+    private void replaceSame(StepIo io, MisplacedKeys strays, List<byte[]> keys) {
+        List<byte[]> same = new ArrayList<>();
+        boolean anyStays = false;
+        for (MisplacedKeys.Values values : strays.dump(keys)) {
+            if (values.areSame()) {
+                same.add(values.key());
+            } else if (values.atOwner() instanceof NodeReply.Text) {
+                strays.keep(values.key());
+                anyStays = true;
             }
-            if (!same.isEmpty()) {
-                migrate(same, List.of("REPLACE"));
-            } else if (anyStays) {
-                list();
-            } else {
-                again(why(PlanObstacle.NOT_COMPARABLE));
-            }
-        });
+        }
+        if (!same.isEmpty()) {
+            migrate(io, strays, same, List.of("REPLACE"));
+        } else if (!anyStays) {
+            strays.retry(Reason.of(PlanObstacle.NOT_COMPARABLE));
+        }
     }
 }

@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.plan.Reason;
 import java.util.List;
 import java.util.Objects;
 import org.clusterarium.app.operation.ServerRole;
@@ -11,17 +13,8 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** {@link SentinelStep.Prefer}. Sentinels read the priority with INFO, every ten seconds. */
-final class PreferStep extends NodeStep {
-    private static final long PATIENCE_SECONDS = 40;
-
-    private final SentinelStep.Prefer step;
-    private final NodeAddress replica;
-
-    PreferStep(StepContext context, SentinelStep.Prefer step) {
-        super(context);
-        this.step = step;
-        this.replica = addressOf(step.replica());
-    }
+record PreferStep(SentinelStep.Prefer step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @Override
     public void needs(RequiredRights rights) {
@@ -29,33 +22,26 @@ final class PreferStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
         NodeCommand set = NodeCommand.of("CONFIG", "SET", "replica-priority", Integer.toString(step.priority()));
-        order(step.replica(), List.of(set), PlanObstacle.TAKES_IT_NOT, () -> {
-            if (step.isBack()) {
-                // the Sentinels had the other value written into its file; it may have none
-                ask(step.replica(), ServerRole.REMEMBER, written -> complete());
-            } else {
-                await();
-            }
-        });
-    }
-
-    private void await() {
-        NodeCommand replicas = NodeCommand.of("SENTINEL", "SLAVES", step.name());
-        askEach(step.sentinels(), replicas, this::look);
-    }
-
-    private void look(List<NodeReply> replies) {
-        boolean isRead = replies.stream()
-                .filter(NodeReply.Sequence.class::isInstance)
-                .allMatch(reply -> SentinelReplyParser.replicas(reply).stream()
-                        .filter(one -> Objects.equals(one.instance().address().hostAndPort(), replica.hostAndPort()))
-                        .allMatch(one -> one.priority() == step.priority()));
-        if (isRead) {
-            complete();
-        } else {
-            laterWithin(PATIENCE_SECONDS, this::await, why(PlanObstacle.PRIORITY_UNREAD, step.replica()));
+        io.require(step.replica(), PlanObstacle.TAKES_IT_NOT, set);
+        if (step.isBack()) {
+            // the Sentinels had the other value written into its file; it may have none
+            io.ask(step.replica(), ServerRole.REMEMBER);
+            return;
         }
+        while (!isKnownToSentinels(io)) {
+            deadline.retry(Reason.of(PlanObstacle.PRIORITY_UNREAD, step.replica()));
+        }
+    }
+
+    private boolean isKnownToSentinels(StepIo io) {
+        String replica = io.context().addressOf(step.replica()).hostAndPort();
+        return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "SLAVES", step.name())).stream()
+                .filter(NodeReply.Sequence.class::isInstance)
+                .flatMap(reply -> SentinelReplyParser.replicas(reply).stream())
+                .filter(one -> one.instance().address().hostAndPort().equals(replica))
+                .allMatch(one -> one.priority() == step.priority());
     }
 }

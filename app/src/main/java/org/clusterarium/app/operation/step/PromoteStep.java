@@ -1,11 +1,16 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerRole;
-import org.clusterarium.model.check.Light.Question;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -20,49 +25,55 @@ import org.clusterarium.model.topology.NodeAddress;
  * {@link PlanStep.Failover} outside a cluster. A living master hands over by itself (FAILOVER, redis 6.2): it stops writes, waits for the replica
  * and becomes its replica. If it is dead, the replica becomes a master at once. The other replicas are not told by the servers, so that is done here.
  */
-final class PromoteStep extends NodeStep {
+final class PromoteStep implements Step {
     /** For so long the master lets writes wait for its replica. */
     private static final long HANDING_OVER_MILLIS = 10_000;
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /**
+     * Errors of FAILOVER after which the next poll tells more: it runs already, the master has not heard yet that the replica has its copy, or the master has
+     * handed over since the last poll.
+     */
+    private static final List<String> PASSING_ERRORS = List.of("already in progress", "not online", "when server is a replica");
+
+    private final StepContext context;
     private final PlanStep.Failover step;
-    private final List<NodeAddress> members;
     private final NodeAddress master;
     private final NodeAddress replica;
+
+    /** The old master, the replica, then all other servers. */
+    private final List<NodeAddress> members;
+
     /** How the master calls the replica: it may see it come from another address than all others. */
     private NodeAddress listed;
 
     PromoteStep(StepContext context, PlanStep.Failover step) {
-        super(context);
+        this.context = context;
         this.step = step;
-        master = addressOf(step.master());
-        replica = addressOf(step.replica());
+        master = context.addressOf(step.master());
+        replica = context.addressOf(step.replica());
         listed = replica;
-        List<NodeAddress> others = new ArrayList<>(context.members());
-        others.remove(master);
-        others.remove(replica);
-        members = new ArrayList<>(List.of(master, replica));
-        members.addAll(others);
+        members = Stream.concat(Stream.of(master, replica), context.members().stream()).distinct().toList();
     }
 
-    /** What a server says, if it does. */
-    private record ServerState(NodeAddress server, NodeReply reply, Optional<NodeInfo> info) {
+    /** What a server answers to INFO. */
+    private record Server(NodeAddress address, NodeReply reply) {
+        Optional<NodeInfo> info() {
+            return reply.text().map(NodeInfo::parse);
+        }
+
         boolean isMaster() {
-            return info.filter(NodeInfo::master).isPresent();
+            return info().filter(NodeInfo::master).isPresent();
         }
 
-        private InfoReply all() {
-            return InfoReply.of(reply);
+        boolean follows(NodeAddress other) {
+            return info().filter(info -> ServerRole.follows(info, other)).isPresent();
         }
 
-        /** Of the process, under any address. */
+        /** Names the process, under any address. */
         String runId() {
-            return all().text("run_id").orElse("");
-        }
-
-        List<NodeAddress> replicas() {
-            return all().connectedReplicas();
+            return InfoReply.of(reply).text("run_id").orElse("");
         }
     }
 
@@ -70,7 +81,7 @@ final class PromoteStep extends NodeStep {
     public void needs(RequiredRights rights) {
         boolean isAgreed = step.mode() == FailoverMode.ORDERLY;
         rights.at(isAgreed ? master : replica, isAgreed ? "failover" : "replicaof");
-        for (ClusterNode follower : context().now().replicasOf(step.master())) {
+        for (ClusterNode follower : context.now().replicasOf(step.master())) {
             if (follower.isUsable()) {
                 rights.at(follower.id(), "info");
                 if (!follower.id().equals(step.replica())) {
@@ -80,144 +91,97 @@ final class PromoteStep extends NodeStep {
         }
     }
 
+    /** Promotes the replica, lets the other servers follow it, and lets both masters save their new roles. */
     @Override
-    public void begin() {
-        askRoles(members, this::look);
-    }
-
-    private void askRoles(List<NodeAddress> servers, Consumer<List<ServerState>> then) {
-        askEach(servers, INFO, replies -> {
-            List<ServerState> told = new ArrayList<>();
-            for (int i = 0; i < replies.size(); i++) {
-                told.add(new ServerState(
-                        servers.get(i), replies.get(i), replies.get(i).text().map(NodeInfo::parse)));
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        while (true) {
+            List<Server> servers = poll(io, members);
+            Server old = servers.get(0);
+            Server promoted = servers.get(1);
+            requireAnswer(promoted, step.replica());
+            if (!promoted.isMaster()) {
+                promote(io, old, promoted);
+            } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
+                io.askEach(List.of(replica, master), ServerRole.REMEMBER);
+                return;
             }
-            then.accept(told);
-        });
-    }
-
-    private void look(List<ServerState> told) {
-        ServerState old = told.get(0);
-        ServerState heir = told.get(1);
-        if (heir.info().isEmpty()) {
-            fail(why(PlanObstacle.GIVES_NO_ANSWER, step.replica(), said(heir.reply())));
-        } else if (heir.isMaster()) {
-            gather(told);
-        } else if (step.mode() != FailoverMode.ORDERLY) {
-            promote(old);
-        } else if (old.info().isEmpty()) {
-            fail(why(PlanObstacle.GIVES_NO_ANSWER, step.master(), said(old.reply())));
-        } else if (old.info().filter(this::followsHeir).isPresent()) {
-            // the old master gives way first, and for a moment there is none
-            again();
-        } else if (!old.isMaster()) {
-            fail(why(PlanObstacle.NO_MASTER_ANY_MORE, step.master()));
-        } else {
-            findName(old, heir);
+            deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
         }
     }
 
-    private boolean followsHeir(NodeInfo server) {
-        return ServerRole.follows(server, replica) || ServerRole.follows(server, listed);
+    private boolean isOrderly() {
+        return step.mode() == FailoverMode.ORDERLY;
     }
 
-    /** Refuses if the old master answers as master: there would be two. */
-    private void promote(ServerState old) {
-        if (old.isMaster()) {
-            fail(why(PlanObstacle.LIVES_AGAIN, step.master()));
+    private static List<Server> poll(StepIo io, List<NodeAddress> servers) {
+        List<NodeReply> replies = io.askEach(servers, StepIo.INFO);
+        return IntStream.range(0, servers.size()).mapToObj(i -> new Server(servers.get(i), replies.get(i))).toList();
+    }
+
+    private static void requireAnswer(Server server, NodeId node) {
+        if (server.reply().text().isEmpty()) {
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(server.reply()));
+        }
+    }
+
+    /** Sends FAILOVER TO to a living master, or REPLICAOF NO ONE to the replica of a dead one. */
+    private void promote(StepIo io, Server old, Server candidate) {
+        if (!isOrderly()) {
+            if (old.isMaster()) {
+                // there would be two masters
+                throw new RefusedException(PlanObstacle.LIVES_AGAIN, step.master());
+            }
+            requireAccepted(io.ask(step.replica(), ServerRole.becomeMaster()).getFirst());
             return;
         }
-        askInTurn(step.replica(), ServerRole.becomeMaster(), replies -> heard(replies.get(0)));
+        requireAnswer(old, step.master());
+        if (old.follows(replica) || old.follows(listed)) {
+            // the old master gives way first, and for a moment there is none
+            return;
+        } else if (!old.isMaster()) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
+        }
+        listed = listedAddress(io, old, candidate);
+        NodeReply reply = io.ask(
+                step.master(),
+                NodeCommand.of("FAILOVER", "TO", listed.host(), Integer.toString(listed.port()), "TIMEOUT", Long.toString(HANDING_OVER_MILLIS)));
+        if (!(reply instanceof NodeReply.Failure error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
+            requireAccepted(reply);
+        }
+    }
+
+    private void requireAccepted(NodeReply reply) {
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+        }
     }
 
     /** FAILOVER takes a replica only by the address that the master lists. */
-    private void findName(ServerState old, ServerState heir) {
-        List<NodeAddress> strange = old.replicas().stream()
+    private NodeAddress listedAddress(StepIo io, Server old, Server candidate) {
+        List<NodeAddress> replicas = InfoReply.of(old.reply()).connectedReplicas();
+        List<NodeAddress> strange = replicas.stream()
                 .filter(one -> one.port() == replica.port())
-                .filter(one ->
-                        members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
+                .filter(one -> members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
                 .toList();
-        boolean isListed =
-                old.replicas().stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()));
-        if (isListed || strange.isEmpty()) {
-            handOver();
-            return;
+        if (strange.isEmpty() || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
+            return listed;
         }
-        askRoles(
-                strange,
-                told -> told.stream()
-                        .filter(one -> !one.runId().isEmpty() && one.runId().equals(heir.runId()))
-                        .findFirst()
-                        .ifPresentOrElse(
-                                same -> {
-                                    listed = same.server();
-                                    handOver();
-                                },
-                                () -> fail(why(
-                                        PlanObstacle.OTHER_NAME,
-                                        step.master(),
-                                        step.replica(),
-                                        strange.get(0).hostAndPort()))));
+        return poll(io, strange).stream()
+                .filter(one -> !one.runId().isEmpty() && one.runId().equals(candidate.runId()))
+                .map(Server::address)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        PlanObstacle.OTHER_NAME, step.master(), step.replica(), strange.getFirst().hostAndPort()));
     }
 
-    private void handOver() {
-        NodeCommand order = NodeCommand.of(
-                "FAILOVER",
-                "TO",
-                listed.host(),
-                Integer.toString(listed.port()),
-                "TIMEOUT",
-                Long.toString(HANDING_OVER_MILLIS));
-        ask(step.master(), order, reply -> {
-            boolean isUnderWay = reply instanceof NodeReply.Failure refused
-                    && (refused.message().contains("already in progress")
-                            // the replica has its copy, and the master has not heard of that yet
-                            || refused.message().contains("not online")
-                            // it has handed over since it was asked; the next look names the new master
-                            || refused.message().contains("when server is a replica"));
-            if (isUnderWay) {
-                again();
-            } else {
-                heard(reply);
-            }
-        });
-    }
-
-    private void heard(NodeReply reply) {
-        if (reply.isOk()) {
-            again();
-        } else {
-            fail(why(PlanObstacle.NO_TAKEOVER, step.replica(), said(reply)));
-        }
-    }
-
-    /** Those that still follow the old master are told of the new one, by the name that all use, and all write down what they are now. */
-    private void gather(List<ServerState> told) {
-        List<Question> orders = new ArrayList<>();
-        for (ServerState one : told) {
-            boolean hasToHear = one.info()
-                    .filter(info ->
-                            ServerRole.follows(info, master) || followsHeir(info) && !ServerRole.follows(info, replica))
-                    .isPresent();
-            if (hasToHear) {
-                ServerRole.follow(replica).forEach(command -> orders.add(new Question(one.server(), command)));
-            }
-        }
-        if (!orders.isEmpty()) {
-            askAll(orders, replies -> again());
-            return;
-        }
-        boolean isLed = told.get(0).isMaster() && step.mode() == FailoverMode.ORDERLY;
-        if (isLed) {
-            again();
-            return;
-        }
-        askAll(
-                List.of(new Question(replica, ServerRole.REMEMBER), new Question(master, ServerRole.REMEMBER)),
-                replies -> complete());
-    }
-
-    private void again() {
-        laterWithin(PATIENCE_SECONDS, this::begin, why(PlanObstacle.NOT_PROMOTED, step.replica()));
+    /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */
+    private boolean redirectReplicas(StepIo io, List<Server> servers) {
+        List<Question> orders = servers.stream()
+                .filter(one -> one.follows(master) || one.follows(listed) && !one.follows(replica))
+                .flatMap(one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
+                .toList();
+        io.askAll(orders);
+        return !orders.isEmpty();
     }
 }

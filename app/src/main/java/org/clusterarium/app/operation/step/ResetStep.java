@@ -1,5 +1,10 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import java.util.Optional;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.app.operation.ServerQuery;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -16,19 +21,13 @@ import org.clusterarium.model.topology.NodeFlag;
  * {@link PlanStep.Reset}: a replica loses its data, which its master has; a master with keys refuses. The node may have been sent away long before,
  * by an operation that was interrupted then: so it is asked first whether it still takes itself for a member of this cluster.
  */
-final class ResetStep extends FileStep {
-    private static final int RESTART_SECONDS = 5;
+record ResetStep(PlanStep.Reset step) implements Step {
+    /** The node lived when the plan was made. A restart may bring it back within this time, as the member that it was. */
+    private static final Duration RESTART = Duration.ofSeconds(5);
 
     /** Nothing listens at its address. */
     private static final Set<TroubleKind> GONE =
             EnumSet.of(TroubleKind.REFUSED, TroubleKind.NO_ROUTE, TroubleKind.UNKNOWN_HOST);
-
-    private final PlanStep.Reset step;
-
-    ResetStep(StepContext context, PlanStep.Reset step) {
-        super(context);
-        this.step = step;
-    }
 
     @Override
     public void needs(RequiredRights rights) {
@@ -36,31 +35,30 @@ final class ResetStep extends FileStep {
     }
 
     @Override
-    public void begin() {
-        ask(step.node(), VIEW, reply -> {
-            if (reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind())) {
-                giveTime();
-            } else if (reply.text().isEmpty()) {
-                fail(why(PlanObstacle.NOT_RESET, step.node(), said(reply)));
-            } else if (isOfThisCluster(ClusterNodesParser.parse(reply.text().get()))) {
-                reset();
-            } else {
-                complete();
-            }
-        });
+    public void run(StepIo io) {
+        if (view(io).filter(view -> isOfThisCluster(view, io.context())).isPresent()) {
+            io.require(step.node(), PlanObstacle.NOT_RESET, NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
+            new DataFile(io, step.node()).renew();
+        }
     }
 
-    /** When the plan was made it lived: a restart may bring it back as the member that it was. */
-    private void giveTime() {
-        if (seconds() < RESTART_SECONDS) {
-            later(this::begin);
-        } else {
-            complete();
+    /** Empty if the node is gone. */
+    private Optional<ClusterTopology> view(StepIo io) {
+        Deadline deadline = io.deadline(RESTART);
+        while (true) {
+            NodeReply reply = io.ask(step.node(), ServerQuery.VIEW);
+            if (!(reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind()))) {
+                return Optional.of(ClusterNodesParser.parse(reply.text()
+                        .orElseThrow(() -> new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.said(reply)))));
+            } else if (deadline.isOver()) {
+                return Optional.empty();
+            }
+            io.sleep(StepIo.POLL_INTERVAL);
         }
     }
 
     /** A node that was reset already is alone; one that has joined another cluster since must keep what it has there. */
-    private boolean isOfThisCluster(ClusterTopology view) {
+    private boolean isOfThisCluster(ClusterTopology view, StepContext context) {
         boolean isAlone = view.nodes().size() == 1;
         boolean isItself =
                 view.myself().filter(self -> self.id().equals(step.node())).isPresent();
@@ -68,15 +66,6 @@ final class ResetStep extends FileStep {
                 ? isItself && step.hard()
                 : view.nodes().stream()
                         .anyMatch(node ->
-                                !node.has(NodeFlag.MYSELF) && context().routes().knows(node.id()));
-    }
-
-    private void reset() {
-        NodeCommand reset = NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT");
-        order(
-                step.node(),
-                List.of(reset),
-                PlanObstacle.NOT_RESET,
-                () -> renewFile(step.node(), false, () -> completeWithFile(step.node())));
+                                !node.has(NodeFlag.MYSELF) && context.routes().knows(node.id()));
     }
 }

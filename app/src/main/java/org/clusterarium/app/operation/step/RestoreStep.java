@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,81 +17,66 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.RestoreData}: threads of its own send the keys, and the runner hears when it is done. */
-final class RestoreStep extends NodeStep {
-    private final PlanStep.RestoreData step;
-    private final DataRestore restore;
-    private final List<NodeId> masters;
-    private volatile List<Verification> results = List.of();
-
-    RestoreStep(StepContext context, PlanStep.RestoreData step) {
-        super(context);
-        this.step = step;
-        ClusterTopology now = context.now();
-        masters = (now.has(Capability.SLOTS) ? now.owners() : now.masters())
-                .stream().map(ClusterNode::id).toList();
-        TargetCluster cluster = new TargetCluster(context.gateway(), context.members());
-        this.restore = new DataRestore(
-                cluster, context.servers().data(), step, () -> context.inbox().execute(() -> {}));
-    }
-
+/** {@link PlanStep.RestoreData}. Threads of its own send the keys. */
+record RestoreStep(StepContext context, PlanStep.RestoreData step) implements Step {
     @Override
     public void needs(RequiredRights rights) {
         rights.viewOfAll();
-        context()
-                .now()
-                .owners()
-                .forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
-        masters.forEach(master -> rights.atEach(context().replicasOf(master), "info"));
+        context.now().owners().forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
+        masters().forEach(master -> rights.atEach(context.replicasOf(master), "info"));
+    }
+
+    private List<NodeId> masters() {
+        ClusterTopology now = context.now();
+        return (now.has(Capability.SLOTS) ? now.owners() : now.masters()).stream().map(ClusterNode::id).toList();
     }
 
     @Override
-    public void begin() {
-        Thread.ofVirtual().name("restore").start(() -> {
-            Runnable end = this::complete;
-            try {
-                context().targets.check(masters);
-                if (!restore.run()) {
-                    end = this::stopsHere;
-                }
-                results = context().targets.check(masters);
-                Optional<Reason> loss = Verification.firstFailure(results);
-                if (loss.isPresent()) {
-                    end = () -> fail(loss.get());
-                }
-            } catch (RefusedException refused) {
-                end = () -> fail(refused.reason());
-            } catch (IOException | RuntimeException e) {
-                // after a failure without this, the operation would wait forever
-                end = () -> fail(why(PlanObstacle.TARGET_SAYS, why(PlanObstacle.SAID, Failures.message(e))));
-            }
-            context().inbox().execute(end);
+    public void run(StepIo io) {
+        io.progress().expectedKeys = step.keys();
+        // the first check notes how the masters are before
+        io.inBackground(() -> context.targets.check(masters()));
+        boolean isComplete = io.await(sendKeys(io));
+        io.progress().verifications = io.inBackground(() -> context.targets.check(masters()));
+        Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
+            throw new RefusedException(loss);
         });
+        if (!isComplete) {
+            throw new StepIo.Stopped();
+        }
     }
 
-    @Override
-    public List<Verification> verifications() {
-        return results;
+    /** Returns when all keys are sent. The result is false if it was stopped before. */
+    private CompletableFuture<Boolean> sendKeys(StepIo io) {
+        Runnable wakeRunner = () -> context.inbox().execute(() -> {});
+        TargetCluster cluster = new TargetCluster(context.gateway(), context.members());
+        DataRestore restore = new DataRestore(cluster, context.servers().data(), step, wakeRunner);
+        CompletableFuture<Boolean> sent = CompletableFuture.supplyAsync(() -> run(restore), Thread::startVirtualThread);
+        var unused = sent.whenComplete((isComplete, failure) -> wakeRunner.run());
+        io.drive(new StepIo.Machine() {
+            @Override
+            public boolean send() {
+                boolean isOver = sent.isDone();
+                io.progress().movedKeys = restore.sentKeys();
+                io.progress().awaited = restore.awaited().filter(any -> !isOver);
+                return isOver;
+            }
+
+            @Override
+            public void stop() {
+                restore.stop();
+            }
+        });
+        return sent;
     }
 
-    @Override
-    public long movedKeys() {
-        return restore.sentKeys();
-    }
-
-    @Override
-    public long expectedKeys() {
-        return step.keys();
-    }
-
-    @Override
-    public Optional<Reason> awaited() {
-        return isFinished() ? Optional.empty() : restore.awaited();
-    }
-
-    @Override
-    public void stop() {
-        super.stop();
-        restore.stop();
+    private static boolean run(DataRestore restore) {
+        try {
+            return restore.run();
+        } catch (RefusedException refused) {
+            throw refused;
+        } catch (IOException | RuntimeException e) {
+            throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.of(PlanObstacle.SAID, Failures.message(e)));
+        }
     }
 }

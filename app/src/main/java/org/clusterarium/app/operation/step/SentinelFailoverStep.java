@@ -1,5 +1,7 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,46 +28,43 @@ import org.clusterarium.model.topology.NodeId;
  * clients are kept waiting until the replica has everything, unless the Sentinel can do that itself (COORDINATED, Valkey 9), and it is led to the new master here,
  * for which the Sentinels would take ten seconds.
  */
-final class SentinelFailoverStep extends NodeStep {
-    private static final long PATIENCE_SECONDS = 60;
-    /** Longer than a failover takes; clients go on by themselves then, even without this program. */
-    private static final long HOLD_MILLIS = 15_000;
+final class SentinelFailoverStep implements Step {
+    private static final long TIMEOUT_SECONDS = 60;
 
-    private static final NodeCommand PAUSE = NodeCommand.of("CLIENT", "PAUSE", Long.toString(HOLD_MILLIS), "WRITE");
-    private static final String IDLE = "no-failover";
+    /** Longer than a failover takes. */
+    private static final Duration PAUSE = Duration.ofSeconds(15);
+
     /** For so long clients wait for the replica to catch up, and then for its promotion. */
     private static final long CATCH_UP_SECONDS = 8;
 
     /**
-     * Clients look for the new master only when their connection ends (lettuce, Spring, ioredis). As Sentinels do, this ends them, and before the pause, so that
-     * waiting writes are repeated at the new master.
+     * Clients look for the new master only when their connection ends (lettuce, Spring, ioredis). As Sentinels do, this ends them, and before the pause ends, so
+     * that waiting writes are repeated at the new master.
      */
-    private static final List<NodeCommand> DISCONNECT_AND_UNPAUSE = List.of(
+    private static final List<NodeCommand> DISCONNECT = List.of(
             NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
-            NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"),
-            NodeCommand.of("CLIENT", "UNPAUSE"));
+            NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
+    private final StepContext context;
     private final SentinelStep.FailOver step;
-    private NodeAddress replica;
+
+    /** An open plan replaces the master that there is, by the replica that the Sentinels choose. */
     private NodeId master;
-    private boolean isOrdered;
-    private boolean isHolding;
-    private boolean cannotCoordinate;
-    private long heldSince;
-    private List<Verification> doubts = List.of();
-    /** How many changes the master had counted when the replica had them all. */
-    private long pausedChanges = Long.MAX_VALUE;
+
+    private NodeAddress replica;
+
     /** The Sentinel that took the order. */
     private NodeAddress leader;
-    /** When the master's clients were first seen to wait for the ordered failover. */
-    private OptionalLong blockedSince = OptionalLong.empty();
+
+    /** How many changes the master had counted when the replica had them all. */
+    private long pausedChanges = Long.MAX_VALUE;
 
     SentinelFailoverStep(StepContext context, SentinelStep.FailOver step) {
-        super(context);
+        this.context = context;
         this.step = step;
-        this.master = step.master();
-        this.leader = step.sentinels().getFirst();
-        this.replica = addressOf(step.replica());
+        master = step.master();
+        leader = step.sentinels().getFirst();
+        replica = context.addressOf(step.replica());
     }
 
     @Override
@@ -74,250 +73,177 @@ final class SentinelFailoverStep extends NodeStep {
                 .at(step.master(), "info", "replicaof", "client|kill", "client|pause", "client|unpause");
     }
 
+    /** No stop takes effect once the master is known, because the Sentinels would go on without this program. */
     @Override
-    public void begin() {
-        NodeCommand where = NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", step.name());
-        List<Question> questions =
-                new ArrayList<>(List.of(new Question(replica, INFO), new Question(addressOf(master), INFO)));
-        step.sentinels().forEach(sentinel -> questions.add(new Question(sentinel, where)));
-        if (isOrdered) {
-            // clients wait meanwhile, and the replica may hang
-            askPatiently(questions, this::look);
-        } else {
-            askAll(questions, this::look);
+    public void run(StepIo io) {
+        FailoverPoll poll = findMaster(io);
+        try (WritePause pause = new WritePause(io, master, PAUSE)) {
+            if (!poll.isReplicaMaster()) {
+                order(io, pause, poll);
+            }
+            if (awaitPromotion(io, pause).ofMaster().isPresent()) {
+                pause.endAfter(DISCONNECT);
+            }
+        }
+        // the leader still redirects the other replicas, and begins no other failover until it has done so
+        while (isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
+            io.sleepThroughStop(io.shortPause());
         }
     }
 
-    @Override
-    public List<Verification> verifications() {
-        return doubts;
+    private FailoverPoll findMaster(StepIo io) {
+        FailoverPoll poll = poll(io, false);
+        while (step.isOpen() && poll.thirdMaster().isPresent()) {
+            master = AddressId.of(poll.thirdMaster().get());
+            requireTime(io);
+            io.sleep(StepIo.POLL_INTERVAL);
+            poll = poll(io, false);
+        }
+        return requireUsable(poll);
     }
 
-    private void look(List<NodeReply> replies) {
-        Optional<NodeInfo> ofReplica = replies.get(0).text().map(NodeInfo::parse);
-        Optional<NodeInfo> ofMaster = replies.get(1).text().map(NodeInfo::parse);
-        List<NodeAddress> named = replies.subList(2, replies.size()).stream()
-                .flatMap(reply -> SentinelReplyParser.address(reply).stream())
-                .toList();
-        Optional<NodeAddress> another = named.stream()
-                .filter(place -> !isSame(place, replica) && !isSame(place, addressOf(master)))
-                .findFirst();
-        boolean isPromoted = ofReplica.filter(NodeInfo::master).isPresent()
-                || named.stream().anyMatch(place -> !isSame(place, addressOf(master)));
-        if (isOrdered && !isPromoted && blocksTooLong(replies.get(1))) {
-            callOff();
-        } else if (named.isEmpty() && isOrdered) {
-            again();
-        } else if (named.isEmpty()) {
-            end(why(PlanObstacle.NO_SENTINEL));
-        } else if (another.isPresent() && step.isOpen() && (isOrdered || !isHolding)) {
-            goOnWith(another.get());
-        } else if (another.isPresent()) {
-            end(why(PlanObstacle.OTHER_PROMOTED, another.get().hostAndPort()));
-        } else if (ofReplica.isEmpty() && isOrdered) {
-            // the Sentinel ends all connections to a server whose role it changes
-            again();
-        } else if (ofReplica.isEmpty()) {
-            end(why(PlanObstacle.GIVES_NO_ANSWER, step.replica(), said(replies.get(0))));
-        } else if (ofReplica.get().master()) {
-            checkPause(replies.get(1));
-            lead(ofMaster, named.stream().allMatch(place -> isSame(place, replica)));
-        } else if (isOrdered) {
-            again();
-        } else {
-            pausedChanges = isHolding ? changes(replies.get(1)) : Long.MAX_VALUE;
-            order(ofMaster, ofReplica.get());
+    /** Sends SENTINEL FAILOVER. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
+    private void order(StepIo io, WritePause pause, FailoverPoll poll) {
+        boolean isOrderly = step.mode() == FailoverMode.ORDERLY && poll.ofMaster().isPresent();
+        if (isOrderly && (orderCoordinated(io) || !pauseUntilInSync(io, pause))) {
+            return;
+        }
+        NodeReply reply = NodeReply.Unreachable.CLOSED;
+        for (NodeAddress sentinel : step.sentinels()) {
+            leader = sentinel;
+            reply = io.ask(sentinel, NodeCommand.of("SENTINEL", "FAILOVER", step.name()));
+            if (isAccepted(reply)) {
+                return;
+            }
+        }
+        throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reply));
+    }
+
+    /** Returns false if the Sentinel does not know the word, or if its user at the master lacks the rights and would try in vain. */
+    private boolean orderCoordinated(StepIo io) {
+        return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION)).denied().isEmpty()
+                && isAccepted(io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED")));
+    }
+
+    private static boolean isAccepted(NodeReply reply) {
+        return reply.isOk() || reply instanceof NodeReply.Failure refused && refused.code().equals("INPROG");
+    }
+
+    /**
+     * Pauses the writers until the replica has all writes, or the master stops answering. Servers before 6.2 cannot pause only writers. The preview has named that
+     * risk, and the result is then not verified.
+     *
+     * @return false if the replica has become the master meanwhile
+     */
+    private boolean pauseUntilInSync(StepIo io, WritePause pause) {
+        while (true) {
+            io.sleepThroughStop(io.shortPause());
+            FailoverPoll poll = requireUsable(poll(io, false));
+            pausedChanges = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : pausedChanges;
+            if (poll.isReplicaMaster() || poll.ofMaster().isEmpty()) {
+                return !poll.isReplicaMaster();
+            } else if (!pause.isOpen()) {
+                pause.begin();
+            } else if (poll.isInSync()) {
+                // the pause begins anew, so that it cannot end before the failover is done or called off
+                if (!pause.begin()) {
+                    doubt(io, PlanObstacle.WRITES_NOT_PAUSED);
+                }
+                return true;
+            } else if (pause.elapsed().toSeconds() > CATCH_UP_SECONDS) {
+                throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+            }
         }
     }
 
-    /** The offset is no proof of a pause, because pings move it. */
-    private void checkPause(NodeReply ofMaster) {
-        if (doubts.isEmpty() && changes(ofMaster) > pausedChanges) {
-            doubts = List.of(Verification.unverified(PlanObstacle.CHECK_WRITES_IN_PAUSE, master));
+    /** Polls until the replica is the master for all Sentinels. The old master gets REPLICAOF at once, so that later writes are refused instead of lost. */
+    private FailoverPoll awaitPromotion(StepIo io, WritePause pause) {
+        Optional<Deadline> blocked = Optional.empty();
+        while (true) {
+            io.sleepThroughStop(io.shortPause());
+            FailoverPoll poll = poll(io, true);
+            if (!poll.isPromoted() && poll.ofMaster().isPresent() && (pause.isOpen() || poll.isMasterFailingOver())) {
+                blocked = blocked.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
+                if (blocked.orElseThrow().isOver()) {
+                    throw callOff(io, pause);
+                }
+            }
+            if (poll.thirdMaster().isPresent()) {
+                replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
+            } else if (poll.isReplicaMaster() && !poll.named().isEmpty() && demoteOldMaster(io, poll) && poll.allNameReplica()) {
+                return poll;
+            }
+            requireTime(io);
         }
     }
 
-    /** A replica counts the writes of its new master, so only a master tells. */
-    private static long changes(NodeReply server) {
-        InfoReply info = InfoReply.of(server);
-        return info.text("role").equals(Optional.of("master"))
-                ? info.number("rdb_changes_since_last_save").orElse(0)
-                : 0;
-    }
-
-    private boolean blocksTooLong(NodeReply ofMaster) {
-        boolean isBlocked = ofMaster.text()
-                .map(InfoReply::parse)
-                .filter(info -> isHolding
-                        || !info.text("master_failover_state").orElse(IDLE).equals(IDLE))
-                .isPresent();
-        if (isBlocked && blockedSince.isEmpty()) {
-            blockedSince = OptionalLong.of(seconds());
+    /** Returns whether the old master follows the new one already, or does not answer. */
+    private boolean demoteOldMaster(StepIo io, FailoverPoll poll) {
+        // the offset is no proof of a pause, because pings move it
+        if (poll.changes() > pausedChanges) {
+            doubt(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
         }
-        return isBlocked && seconds() - blockedSince.getAsLong() >= CATCH_UP_SECONDS;
+        boolean isDemoted = poll.ofMaster().filter(info -> !ServerRole.follows(info, replica)).isEmpty();
+        if (!isDemoted) {
+            io.ask(master, ServerRole.follow(replica));
+        }
+        return isDemoted;
     }
 
     /**
      * Sentinels wait for a replica that hangs until {@code failover-timeout}, three minutes by default
      * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that. Without it the replica would be promoted when it wakes, and lack
-     * what clients wrote meanwhile.
+     * what clients wrote meanwhile. Returns the failure of the step.
      */
-    private void callOff() {
-        NodeCommand forget = NodeCommand.of("SENTINEL", "RESET", step.name());
-        ask(
-                master,
-                NodeCommand.of("FAILOVER", "ABORT"),
-                aborted -> ask(leader, forget, forgotten -> {
-                    if (forgotten instanceof NodeReply.Whole) {
-                        ask(
-                                master,
-                                NodeCommand.of("CLIENT", "UNPAUSE"),
-                                reply -> fail(why(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)));
-                    } else {
-                        end(why(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), said(forgotten)));
-                    }
-                }));
-    }
-
-    /** Another server than planned is the master: it is the one to be replaced, or what the Sentinels have chosen. */
-    private void goOnWith(NodeAddress actual) {
-        if (isOrdered) {
-            replica = actual;
-        } else {
-            master = AddressId.of(actual);
+    private RefusedException callOff(StepIo io, WritePause pause) {
+        io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
+        NodeReply reset = io.ask(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
+        if (!(reset instanceof NodeReply.Whole)) {
+            return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reset));
         }
-        // Sentinels that go on naming different servers end the step in time
-        again();
+        pause.endAfter(List.of());
+        return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
     }
 
-    private static boolean isSame(NodeAddress one, NodeAddress other) {
-        return one.hostAndPort().equals(other.hostAndPort());
+    /** @param hasTimeout true after the order: clients wait then, and the replica may hang */
+    private FailoverPoll poll(StepIo io, boolean hasTimeout) {
+        List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
+        return new FailoverPoll(replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
     }
 
-    private void order(Optional<NodeInfo> ofMaster, NodeInfo ofReplica) {
-        boolean isAgreed = step.mode() == FailoverMode.ORDERLY && ofMaster.isPresent();
-        if (!isAgreed) {
-            tell(0);
-        } else if (!cannotCoordinate) {
-            coordinate();
-        } else if (!isHolding) {
-            hold();
-        } else if (ofReplica.replicationOffset() >= ofMaster.get().replicationOffset()) {
-            // the pause begins anew, so that it cannot end before the failover is done or called off
-            ask(master, PAUSE, reply -> {
-                doubts = reply.isOk()
-                        ? List.of()
-                        : List.of(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, master));
-                tell(0);
-            });
-        } else if (seconds() - heldSince > CATCH_UP_SECONDS) {
-            end(why(PlanObstacle.NOT_CAUGHT_UP, step.replica()));
-        } else {
-            afterShortPause(this::begin);
+    /** Throws {@link RefusedException} unless the failover can be ordered. */
+    private FailoverPoll requireUsable(FailoverPoll poll) {
+        if (poll.named().isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_SENTINEL);
+        } else if (poll.thirdMaster().isPresent()) {
+            throw otherPromoted(poll);
+        } else if (poll.ofReplica().isEmpty()) {
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.said(poll.replies().getFirst()));
+        }
+        return poll;
+    }
+
+    private static RefusedException otherPromoted(FailoverPoll poll) {
+        return new RefusedException(PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
+    }
+
+    private void requireTime(StepIo io) {
+        if (io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
+            throw new RefusedException(PlanObstacle.NOT_PROMOTED, step.replica());
         }
     }
 
-    /** The Sentinel has a user of its own at the master, who may lack the rights for this, and would try in vain. */
-    private void coordinate() {
-        hear(SentinelTrials.ask(context().gateway(), addressOf(master), SentinelTrials.COORDINATION), trial -> {
-            if (trial.denied().isEmpty()) {
-                orderCoordinated();
-            } else {
-                cannotCoordinate = true;
-                afterShortPause(this::begin);
-            }
-        });
-    }
-
-    private void orderCoordinated() {
-        NodeCommand command = NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED");
-        ask(step.sentinels().getFirst(), command, reply -> {
-            isOrdered = reply.isOk() || isUnderWay(reply);
-            // older Sentinels do not know the word
-            cannotCoordinate = !isOrdered;
-            afterShortPause(this::begin);
-        });
-    }
-
-    /** Servers before 6.2 cannot pause only writers. The preview has named that risk, and the result is not verified. */
-    private void hold() {
-        isHolding = true;
-        heldSince = seconds();
-        ask(master, PAUSE, reply -> afterShortPause(this::begin));
-    }
-
-    /** Asks one Sentinel after the other until one does it. */
-    private void tell(int which) {
-        NodeCommand command = NodeCommand.of("SENTINEL", "FAILOVER", step.name());
-        NodeAddress sentinel = step.sentinels().get(which);
-        ask(sentinel, command, reply -> {
-            if (reply.isOk() || isUnderWay(reply)) {
-                isOrdered = true;
-                leader = sentinel;
-                again();
-            } else if (which + 1 < step.sentinels().size()) {
-                tell(which + 1);
-            } else {
-                end(why(PlanObstacle.SENTINEL_REFUSES, sentinel.hostAndPort(), said(reply)));
-            }
-        });
-    }
-
-    private static boolean isUnderWay(NodeReply reply) {
-        return reply instanceof NodeReply.Failure refused && refused.code().equals("INPROG");
-    }
-
-    /** The old master learns its new master at once, and its clients go on, so that what they write now is refused instead of lost. */
-    private void lead(Optional<NodeInfo> ofMaster, boolean allAgree) {
-        boolean follows =
-                ofMaster.filter(info -> ServerRole.follows(info, replica)).isPresent();
-        if (ofMaster.isPresent() && !follows) {
-            askInTurn(master, ServerRole.follow(replica), replies -> again());
-        } else if (!allAgree) {
-            again();
-        } else if (ofMaster.isPresent()) {
-            askInTurn(master, DISCONNECT_AND_UNPAUSE, replies -> settle());
-        } else {
-            settle();
+    /** Keeps the first reason why the result is not verified. */
+    private void doubt(StepIo io, PlanObstacle reason) {
+        if (io.progress().verifications.isEmpty()) {
+            io.progress().verifications = List.of(Verification.unverified(reason, master));
         }
     }
 
-    /** The Sentinel that led the failover still leads the other replicas to the new master; until it has done so it begins no other failover. */
-    private void settle() {
-        NodeCommand look = NodeCommand.of("SENTINEL", "MASTERS");
-        askEach(step.sentinels(), look, replies -> {
-            if (replies.stream().anyMatch(this::isBusy) && seconds() < PATIENCE_SECONDS) {
-                afterShortPause(this::settle);
-            } else {
-                complete();
-            }
-        });
-    }
-
-    private boolean isBusy(NodeReply masters) {
-        return masters instanceof NodeReply.Sequence
-                && SentinelReplyParser.masters(masters)
-                        .getOrDefault(step.name(), Map.of())
-                        .getOrDefault("flags", "")
-                        .contains("failover_in_progress");
-    }
-
-    private void again() {
-        if (seconds() >= PATIENCE_SECONDS) {
-            end(why(PlanObstacle.NOT_PROMOTED, step.replica()));
-        } else if (isOrdered || isHolding) {
-            afterPause(this::begin);
-        } else {
-            later(this::begin);
-        }
-    }
-
-    /** Clients are not kept waiting by a failover that does not come. */
-    private void end(Reason reason) {
-        if (isHolding) {
-            ask(master, NodeCommand.of("CLIENT", "UNPAUSE"), reply -> fail(reason));
-        } else {
-            fail(reason);
-        }
+    private boolean isAnySentinelBusy(StepIo io) {
+        return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "MASTERS")).stream()
+                .filter(NodeReply.Sequence.class::isInstance)
+                .map(masters -> SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of()))
+                .anyMatch(fields -> fields.getOrDefault("flags", "").contains("failover_in_progress"));
     }
 }

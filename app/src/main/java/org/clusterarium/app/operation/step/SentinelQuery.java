@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.NodeAddress;
 record SentinelQuery(NodeAddress sentinel, String name) {
     private static final NodeReply EMPTY = new NodeReply.Sequence(List.of());
 
-    List<NodeStep.Question> questions() {
+    List<Question> questions() {
         return List.of(
                 question("INFO"),
                 question("SENTINEL", "MASTERS"),
@@ -21,8 +21,8 @@ record SentinelQuery(NodeAddress sentinel, String name) {
                 question("SENTINEL", "SENTINELS", name));
     }
 
-    private NodeStep.Question question(String command, String... words) {
-        return new NodeStep.Question(sentinel, NodeCommand.of(command, words));
+    private Question question(String command, String... words) {
+        return new Question(sentinel, NodeCommand.of(command, words));
     }
 
     /** What it says of the master; empty if it does not watch it, or does not answer. */

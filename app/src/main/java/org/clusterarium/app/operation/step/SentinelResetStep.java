@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -9,16 +12,8 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 
 /** {@link SentinelStep.Reset}. */
-final class SentinelResetStep extends NodeStep {
-    private static final long PATIENCE_SECONDS = 60;
-
-    private final SentinelStep.Reset step;
-    private boolean isReset;
-
-    SentinelResetStep(StepContext context, SentinelStep.Reset step) {
-        super(context);
-        this.step = step;
-    }
+record SentinelResetStep(SentinelStep.Reset step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public void needs(RequiredRights rights) {
@@ -26,52 +21,31 @@ final class SentinelResetStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        askAll(new SentinelQuery(step.sentinel(), step.name()).questions(), this::look);
-    }
-
-    private void look(List<NodeReply> replies) {
-        MasterReport master = SentinelQuery.master(replies, step.name()).orElse(null);
-        if (master == null) {
-            fail(why(PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), said(replies.get(1))));
-            return;
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        MasterReport master = report(io);
+        if (master.instance().state() != DownState.UP || !master.failoverState().isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_RESET_NOW, step.name());
         }
-        boolean isCalm = master.instance().state() == DownState.UP
-                && master.failoverState().isEmpty();
-        if (isReset) {
-            boolean hasFound =
-                    master.usableSentinels() > step.others() && master.heirs().size() >= step.replicas();
-            if (hasFound) {
-                complete();
-            } else {
-                again();
-            }
-        } else if (isCalm) {
-            reset();
-        } else {
-            fail(why(PlanObstacle.NO_RESET_NOW, step.name()));
-        }
-    }
-
-    /** The name is taken as a pattern. */
-    private void reset() {
+        // the Sentinel takes the name as a pattern
         String pattern = step.name().replaceAll("([*?\\[\\]\\\\])", "\\\\$1");
-        NodeCommand command = NodeCommand.of("SENTINEL", "RESET", pattern);
-        askAll(List.of(new Question(step.sentinel(), command)), replies -> {
-            if (replies.get(0).isOk()) {
-                isReset = true;
-                again();
-            } else {
-                fail(why(PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), said(replies.get(0))));
-            }
-        });
+        NodeReply reply = io.ask(step.sentinel(), NodeCommand.of("SENTINEL", "RESET", pattern));
+        if (!reply.isOk()) {
+            throw refusal(reply);
+        }
+        // the next Sentinel is not reset before this one can take part in a failover again
+        do {
+            deadline.retry(Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            master = report(io);
+        } while (master.usableSentinels() <= step.others() || master.heirs().size() < step.replicas());
     }
 
-    /** The next Sentinel is not reset before this one can take part in a failover again. */
-    private void again() {
-        laterWithin(
-                PATIENCE_SECONDS,
-                this::begin,
-                why(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+    private MasterReport report(StepIo io) {
+        List<NodeReply> replies = io.askAll(new SentinelQuery(step.sentinel(), step.name()).questions());
+        return SentinelQuery.master(replies, step.name()).orElseThrow(() -> refusal(replies.get(1)));
+    }
+
+    private RefusedException refusal(NodeReply reply) {
+        return new RefusedException(PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.said(reply));
     }
 }

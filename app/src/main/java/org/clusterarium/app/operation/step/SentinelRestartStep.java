@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -12,23 +13,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
 
 /** {@link SentinelStep.Restart}: waits for the person, then until the Sentinel could take part in a failover again. */
-final class SentinelRestartStep extends NodeStep {
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private final SentinelStep.Restart step;
-    private final RestartCheck check;
-    private String runIdBefore = "";
-    private boolean isHandedOver;
-    /** Seconds from the beginning until the person was last at work. */
-    private long workedUntil;
-
-    private Optional<Reason> difference = Optional.empty();
-
-    SentinelRestartStep(StepContext context, SentinelStep.Restart step) {
-        super(context);
-        this.step = step;
-        this.check = new RestartCheck(context.notes(), step.version());
-    }
+record SentinelRestartStep(StepContext context, SentinelStep.Restart step) implements Step {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public void needs(RequiredRights rights) {
@@ -36,95 +22,61 @@ final class SentinelRestartStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        if (step.withHost()) {
-            look();
-            return;
+    public void run(StepIo io) {
+        String runIdBefore = step.withHost() ? "" : handOver(io);
+        Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
+        Optional<Reason> difference = Optional.empty();
+        while (!io.takeProceed() || difference.isEmpty()) {
+            List<NodeReply> replies = io.askWithTimeout(new SentinelQuery(step.sentinel(), step.name()).questions());
+            Optional<String> info = replies.getFirst().text();
+            if (info.isEmpty()) {
+                deadline.retry(silence(replies.getFirst()));
+                continue;
+            }
+            difference = step.withHost() ? Optional.empty() : difference(runIdBefore, info.get());
+            io.askPerson(difference);
+            if (difference.isPresent()) {
+                deadline.restart();
+                io.sleep(POLL_INTERVAL);
+            } else if (hasFoundOthers(replies)) {
+                return;
+            } else {
+                deadline.retry(Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            }
         }
-        askPatiently(List.of(new Question(step.sentinel(), INFO)), replies -> {
-            runIdBefore = replies.get(0).text().map(SentinelRestartStep::runId).orElse("");
-            isHandedOver = true;
-        });
+    }
+
+    /** Waits until the person has restarted the Sentinel. Returns its run id from before. */
+    private String handOver(StepIo io) {
+        NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO))).getFirst();
+        io.progress().waitsForPerson = true;
+        while (!io.takeProceed()) {
+            io.sleep(POLL_INTERVAL);
+        }
+        io.progress().waitsForPerson = false;
+        return info.text().map(SentinelRestartStep::runId).orElse("");
     }
 
     private static String runId(String info) {
         return InfoReply.parse(info).text("run_id").orElse("");
     }
 
-    private void look() {
-        String address = step.sentinel().hostAndPort();
-        askPatiently(new SentinelQuery(step.sentinel(), step.name()).questions(), replies -> {
-            Optional<String> info = replies.get(0).text();
-            if (isFinished()) {
-                return;
-            }
-            if (info.isEmpty()) {
-                laterWithin(workedUntil + LOADING_SECONDS, this::look, silence(address, replies.get(0)));
-                return;
-            }
-            difference = step.withHost()
-                    ? Optional.empty()
-                    : check.ofSentinel(
-                            address,
-                            runIdBefore,
-                            runId(info.get()),
-                            NodeInfo.parse(info.get()).version());
-            if (difference.isPresent()) {
-                workedUntil = seconds();
-                later(PAUSE_NANOS, this::look);
-            } else {
-                awaitOthers(replies);
-            }
-        });
+    private Optional<Reason> difference(String runIdBefore, String info) {
+        return new RestartCheck(context.notes(), step.version())
+                .ofSentinel(step.sentinel().hostAndPort(), runIdBefore, runId(info), NodeInfo.parse(info).version());
     }
 
     /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
-    private Reason silence(String address, NodeReply reply) {
-        return context().routes().hasPasswordWithSpaces()
-                ? why(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
-                : why(PlanObstacle.GIVES_NO_ANSWER, address, said(reply));
+    private Reason silence(NodeReply reply) {
+        String address = step.sentinel().hostAndPort();
+        return context.routes().hasPasswordWithSpaces()
+                ? Reason.of(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
+                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, address, Reason.said(reply));
     }
 
-    private void awaitOthers(List<NodeReply> replies) {
-        boolean hasFound = SentinelQuery.master(replies, step.name())
-                .filter(master -> master.usableSentinels() > step.others()
-                        && master.heirs().size() >= step.replicas())
+    private boolean hasFoundOthers(List<NodeReply> replies) {
+        return SentinelQuery.master(replies, step.name())
+                .filter(master -> master.usableSentinels() > step.others() && master.heirs().size() >= step.replicas())
                 .isPresent();
-        if (hasFound) {
-            complete();
-        } else {
-            laterWithin(
-                    workedUntil + LOADING_SECONDS,
-                    this::look,
-                    why(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
-        }
-    }
-
-    @Override
-    public boolean waitsForPerson() {
-        return (isHandedOver || difference.isPresent()) && !isFinished();
-    }
-
-    @Override
-    public Optional<Reason> awaited() {
-        return difference.isPresent() && !isFinished() ? difference : super.awaited();
-    }
-
-    /** The first time the person has done the work, then accepts what differs. */
-    @Override
-    public void proceed() {
-        if (isHandedOver) {
-            isHandedOver = false;
-            workedUntil = seconds();
-            look();
-        } else if (difference.isPresent()) {
-            complete();
-        }
-    }
-
-    @Override
-    public void stop() {
-        super.stop();
-        stopsHere();
     }
 }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +24,15 @@ final class ServerNotes {
             .toList();
 
     private ServerNotes() {}
+
+    /** Sends the same commands to all nodes at once, and returns the replies of each node. A server that hangs is not waited for. */
+    static List<List<NodeReply>> ask(StepIo io, List<NodeId> nodes, List<NodeCommand> commands) {
+        List<NodeReply> replies = io.askWithTimeout(
+                nodes.stream().flatMap(node -> io.questions(node, commands).stream()).toList());
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> replies.subList(i * commands.size(), (i + 1) * commands.size()))
+                .toList();
+    }
 
     /** Empty if the server does not answer. A user without the right to CONFIG GET learns the rest. */
     static Optional<Noted> read(NodeId node, boolean returned, List<NodeReply> replies) {

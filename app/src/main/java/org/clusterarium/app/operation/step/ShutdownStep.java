@@ -1,5 +1,8 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -8,41 +11,29 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Shutdown}: done when no server listens there any more. */
-final class ShutdownStep extends NodeStep {
+record ShutdownStep(PlanStep.Shutdown step) implements Step {
     /** Saving a big server takes minutes. */
-    private static final long PATIENCE_SECONDS = 600;
-
-    private final NodeId node;
-
-    ShutdownStep(StepContext context, PlanStep.Shutdown step) {
-        super(context);
-        node = step.node();
-    }
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @Override
     public void needs(RequiredRights rights) {
-        rights.at(node, "shutdown");
+        rights.at(step.node(), "shutdown");
     }
 
     @Override
-    public void begin() {
-        ask(node, NodeCommand.of("SHUTDOWN"), reply -> {
-            // a server that ends closes the connection without a reply
-            if (reply.answered()) {
-                fail(why(PlanObstacle.ENDS_NOT, node, said(reply)));
-            } else {
-                look();
-            }
-        });
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        NodeReply reply = io.ask(step.node(), NodeCommand.of("SHUTDOWN"));
+        // a server that ends closes the connection without a reply
+        if (reply.answered()) {
+            throw new RefusedException(PlanObstacle.ENDS_NOT, step.node(), Reason.said(reply));
+        }
+        while (!isGone(io.ask(step.node(), NodeCommand.of("PING")))) {
+            deadline.retry(Reason.of(PlanObstacle.STILL_ANSWERS, step.node()));
+        }
     }
 
-    private void look() {
-        ask(node, NodeCommand.of("PING"), reply -> {
-            if (reply instanceof NodeReply.Unreachable lost && lost.kind() != TroubleKind.NO_ANSWER) {
-                complete();
-            } else {
-                laterWithin(PATIENCE_SECONDS, this::look, why(PlanObstacle.STILL_ANSWERS, node));
-            }
-        });
+    private static boolean isGone(NodeReply ping) {
+        return ping instanceof NodeReply.Unreachable lost && lost.kind() != TroubleKind.NO_ANSWER;
     }
 }

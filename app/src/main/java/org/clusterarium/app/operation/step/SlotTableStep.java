@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -11,18 +12,18 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** A step that changes what one node holds its slots for. It looks first, changes what differs, and looks again. */
-abstract class SlotTableStep extends NodeStep {
-    private static final int MOST_ATTEMPTS = 20;
+/** A step that changes what one node holds its slots for. It reads the node's view, changes what differs, and reads it again. */
+abstract class SlotTableStep implements Step {
+    private static final int MAX_ATTEMPTS = 20;
 
     private final NodeId node;
     private final SlotSet slots;
+
     private int attempts;
     private boolean knowsNoRanges;
     private Reason refusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
 
-    SlotTableStep(StepContext context, NodeId node, SlotSet slots) {
-        super(context);
+    SlotTableStep(NodeId node, SlotSet slots) {
         this.node = node;
         this.slots = slots;
     }
@@ -38,42 +39,28 @@ abstract class SlotTableStep extends NodeStep {
     /** What is still to be sent, given what the node sees; empty if it is as it shall be. */
     abstract List<NodeCommand> missing(ClusterTopology view);
 
-    /** Called when nothing is missing any more. */
-    void settled() {
-        complete();
-    }
-
-    @Override
-    public final void begin() {
-        view(node, this::look);
-    }
+    /** Throws {@link RefusedException} if the change must not be made. */
+    void requireHarmless(StepIo io, ClusterTopology view) {}
 
     /** Gossip may come between two commands: what was refused for that is not refused the next time. */
-    private void look(ClusterTopology view) {
-        List<NodeCommand> todo = missing(view);
-        if (todo.isEmpty()) {
-            settled();
-        } else if (attempts == MOST_ATTEMPTS) {
-            fail(why(PlanObstacle.TAKES_IT_NOT, node, refusal));
-        } else {
-            attempts++;
-            beforeChange(view, () -> askInTurn(node, todo, this::told));
-        }
-    }
-
-    /** Looks whether the change may be made, and then goes on. */
-    void beforeChange(ClusterTopology view, Runnable change) {
-        change.run();
-    }
-
-    private void told(List<NodeReply> replies) {
-        refusal = refusal(replies).map(NodeStep::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
-        // servers before 7.0
-        knowsNoRanges |= replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
-        if (attempts == 1) {
-            begin();
-        } else {
-            later(this::begin);
+    @Override
+    public void run(StepIo io) {
+        while (true) {
+            ClusterTopology view = io.view(node);
+            List<NodeCommand> commands = missing(view);
+            if (commands.isEmpty()) {
+                return;
+            } else if (attempts++ == MAX_ATTEMPTS) {
+                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, node, refusal);
+            }
+            requireHarmless(io, view);
+            List<NodeReply> replies = io.ask(node, commands);
+            refusal = StepIo.refusal(replies).map(Reason::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+            // servers before 7.0
+            knowsNoRanges |= replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
+            if (attempts > 1) {
+                io.sleep(StepIo.POLL_INTERVAL);
+            }
         }
     }
 
@@ -85,7 +72,7 @@ abstract class SlotTableStep extends NodeStep {
     }
 
     final ClusterNode self(ClusterTopology view) {
-        return itself(view, node);
+        return StepIo.itself(view, node);
     }
 
     /** Only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */

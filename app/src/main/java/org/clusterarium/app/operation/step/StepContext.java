@@ -122,6 +122,11 @@ public final class StepContext {
         return routes;
     }
 
+    /** @throws IllegalStateException if the operation knows no such node */
+    NodeAddress addressOf(NodeId node) {
+        return routes.addressOf(node);
+    }
+
     /** Keeps the pace of all that moves keys. */
     public Throttle throttle() {
         return throttle;

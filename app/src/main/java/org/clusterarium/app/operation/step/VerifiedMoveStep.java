@@ -1,5 +1,6 @@
 package org.clusterarium.app.operation.step;
 
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,38 +22,36 @@ import org.clusterarium.model.topology.SlotSet;
 
 /**
  * {@link PlanStep.MoveSlots} with its proof. The first move from one master to another tries a test key, and then moves a few keys alone. Only if they arrive do the
- * others follow. A thread of its own does the checks; the slots move in the thread of the runner.
+ * others follow. The checks block, so they run in the background.
  */
-final class VerifiedMoveStep extends NodeStep {
+final class VerifiedMoveStep implements Step {
+    private final StepContext context;
     private final SlotMove move;
     private final ServerReader reader;
     private final List<Verification> results = new ArrayList<>();
-    private final List<MoveCheck> checks = new ArrayList<>();
-    private final List<Step> parts = new ArrayList<>();
-    /** Completes when the last part has ended. */
-    private CompletableFuture<Step> partEnded = new CompletableFuture<>();
 
     /** What the moves from one master to another have in common. */
     static final class Route {
-        private final Semaphore firstMove = new Semaphore(1);
-        private volatile boolean isProven;
-        private volatile boolean hasFailed;
+        /** Completes when the moves that began earlier have proven the route, or have given up. */
+        private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
+
+        private boolean isProven;
+        private boolean hasFailed;
     }
 
     VerifiedMoveStep(StepContext context, PlanStep.MoveSlots step) {
-        super(context);
+        this.context = context;
         move = step.move();
-        // the checks wait in a thread of their own
         reader = new ServerReader(context.gateway(), context.routes(), StepTime.REAL);
     }
 
     private Step part(SlotSet slots) {
-        PlanStep.MoveSlots step = new PlanStep.MoveSlots(new SlotMove(move.source(), move.target(), slots));
-        return isAtomic() ? new AtomicSlotMigrationStep(context(), step) : new MigrateSlotsStep(context(), step);
+        SlotMove part = new SlotMove(move.source(), move.target(), slots);
+        return isAtomic() ? new AtomicSlotMigrationStep(context, part) : new MigrateSlotsStep(context, part);
     }
 
     private boolean isAtomic() {
-        return context().capabilities().driver(move).isAtomic();
+        return context.capabilities().driver(move).isAtomic();
     }
 
     @Override
@@ -66,96 +65,103 @@ final class VerifiedMoveStep extends NodeStep {
     }
 
     @Override
-    public void begin() {
-        Route route = context().route(move);
-        Thread.ofVirtual().name("move-check").start(() -> {
-            Runnable end;
-            try {
-                end = run(route) ? this::complete : this::endUnfinished;
-            } catch (RuntimeException e) {
-                route.hasFailed = true;
-                end = () -> fail(Reason.of(e));
-            }
-            context().inbox().execute(end);
-        });
-    }
-
-    private void endUnfinished() {
-        stop();
-        stopsHere();
-    }
-
-    /**
-     * @return false if it has stopped at a safe point, or if the first move between these masters has failed
-     * @throws RefusedException if the move or one of its checks has failed
-     */
-    private boolean run(Route route) {
-        SlotSet rest = move.slots();
-        route.firstMove.acquireUninterruptibly();
+    public void run(StepIo io) {
+        Route route = context.route(move);
+        io.progress().verifications = results;
         try {
-            if (route.hasFailed) {
-                return false;
+            SlotSet rest = move.slots().minus(prove(io, route));
+            if (!rest.isEmpty()) {
+                moveAndCheck(io, rest);
             }
-            MoveCheck all = route.isProven ? null : check(rest);
-            if (all != null && all.mayHaveKeys()) {
-                route.hasFailed = true;
-                probe();
-                SlotSet first = all.firstPart();
-                if (!moveAndCheck(first)) {
-                    return false;
-                }
-                rest = rest.minus(first);
-                route.hasFailed = false;
-                route.isProven = true;
-            }
-        } finally {
-            route.firstMove.release();
+        } catch (IllegalStateException | MalformedReplyException failed) {
+            route.hasFailed = true;
+            throw failed;
         }
-        return rest.isEmpty() || moveAndCheck(rest);
+    }
+
+    /** Moves the first keys of a route alone, while the other moves of the route wait. Returns the slots that it has moved. */
+    private SlotSet prove(StepIo io, Route route) {
+        CompletableFuture<Void> earlier = route.turn;
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        route.turn = own;
+        try {
+            io.await(earlier);
+            if (route.hasFailed) {
+                throw new StepIo.Stopped();
+            }
+            Optional<MoveCheck> withKeys = route.isProven
+                    ? Optional.empty()
+                    : io.inBackground(() -> Optional.of(check(move.slots())).filter(MoveCheck::mayHaveKeys));
+            if (withKeys.isEmpty()) {
+                return SlotSet.EMPTY;
+            }
+            // it stays so if this move is stopped
+            route.hasFailed = true;
+            requireNone(io.inBackground(this::probe));
+            SlotSet first = io.inBackground(withKeys.get()::firstPart);
+            moveAndCheck(io, first);
+            route.hasFailed = false;
+            route.isProven = true;
+            return first;
+        } finally {
+            own.complete(null);
+        }
     }
 
     private MoveCheck check(SlotSet slots) {
         return new MoveCheck(
                 reader,
                 new SlotMove(move.source(), move.target(), slots),
-                context().capabilities().databases());
+                context.capabilities().databases());
     }
 
-    private void probe() {
-        Optional<Reason> refusal = context()
-                .capabilities()
+    /** Returns why the target does not take a test key. Blocks. */
+    private Optional<Reason> probe() {
+        return context.capabilities()
                 .format(move.source())
                 .known()
                 .flatMap(format -> new FormatProbe(reader, move)
-                        .refusal(
-                                format.written(),
-                                isAtomic() ? "RESTORE" : "RESTORE-ASKING",
-                                replicas(),
-                                context().behind));
-        if (refusal.isPresent()) {
-            throw new RefusedException(refusal.get().text(), refusal.get());
-        }
+                        .refusal(format.written(), isAtomic() ? "RESTORE" : "RESTORE-ASKING", replicas(), context.behind));
     }
 
     private List<NodeId> replicas() {
-        return context().replicasOf(move.target());
+        return context.replicasOf(move.target());
     }
 
-    private boolean moveAndCheck(SlotSet slots) {
-        MoveCheck check = check(slots);
-        check.begin(replicas(), context().behind);
-        note(evictions(check), Optional.empty());
-        CompletableFuture<Step> ended = new CompletableFuture<>();
-        context().inbox().execute(() -> start(part(slots), ended));
-        Step part = ended.join();
-        List<Verification> found = check.after(part.isComplete());
-        context().inbox().execute(() -> checks.add(check));
-        List<Verification> evicted = evictions(check);
+    /** The keys are also checked after a move that has stopped or failed. */
+    private void moveAndCheck(StepIo io, SlotSet slots) {
+        MoveCheck check = io.inBackground(() -> {
+            MoveCheck begun = check(slots);
+            begun.begin(replicas(), context.behind);
+            return begun;
+        });
+        requireNone(Verification.firstFailure(note(io.inBackground(() -> evictions(check)))));
+        Optional<RuntimeException> unfinished = move(io, slots);
+        List<Verification> found = io.inBackground(() -> check.after(unfinished.isEmpty()));
+        io.progress().checks.add(check);
+        List<Verification> evicted = note(io.inBackground(() -> evictions(check)));
+        note(found);
         // an eviction explains missing keys and a full memory, so it is named first
-        note(
-                Stream.concat(evicted.stream(), found.stream()).toList(),
-                Verification.firstFailure(evicted).or(part::failure));
-        return part.isComplete();
+        requireNone(Verification.firstFailure(evicted)
+                .or(() -> unfinished.filter(end -> !(end instanceof StepIo.Stopped)).map(Reason::of))
+                .or(() -> Verification.firstFailure(found)));
+        if (unfinished.isPresent()) {
+            throw unfinished.get();
+        }
+    }
+
+    /** Returns the stop or the failure by which the move has ended early. */
+    private Optional<RuntimeException> move(StepIo io, SlotSet slots) {
+        try {
+            io.checkStop();
+            part(slots).run(io);
+            return Optional.empty();
+        } catch (StepIo.Stopped | IllegalStateException | MalformedReplyException end) {
+            return Optional.of(end);
+        } finally {
+            io.progress().travelling = 0;
+            io.clearComplaint();
+        }
     }
 
     /** A user who has seen the preview knows that a full cache evicts keys. The move then goes on, but its result is not verified. */
@@ -163,79 +169,21 @@ final class VerifiedMoveStep extends NodeStep {
         if (!check.mayHaveKeys()) {
             return List.of();
         }
-        boolean isExpected = context().options().accepted().contains(PlanObstacle.TARGET_EVICTS)
-                && context().capabilities().isNearlyFull(move.target());
-        return context().targets.evictions(move.target()).stream()
+        boolean isExpected = context.options().accepted().contains(PlanObstacle.TARGET_EVICTS)
+                && context.capabilities().isNearlyFull(move.target());
+        return context.targets.evictions(move.target()).stream()
                 .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
                 .toList();
     }
 
-    /** @throws RefusedException if a failure is known, or a check has failed */
-    private void note(List<Verification> found, Optional<Reason> known) {
-        context().inbox().execute(() -> results.addAll(found));
-        Optional<Reason> failure = known.or(() -> Verification.firstFailure(found));
+    private List<Verification> note(List<Verification> found) {
+        results.addAll(found);
+        return found;
+    }
+
+    private static void requireNone(Optional<Reason> failure) {
         if (failure.isPresent()) {
-            throw new RefusedException(failure.get().text(), failure.get());
+            throw new RefusedException(failure.get());
         }
-    }
-
-    private void start(Step part, CompletableFuture<Step> ended) {
-        if (isStopping()) {
-            ended.complete(part);
-            return;
-        }
-        parts.add(part);
-        partEnded = ended;
-        part.begin();
-    }
-
-    private Optional<Step> running() {
-        return parts.isEmpty() || partEnded.isDone() ? Optional.empty() : Optional.of(parts.getLast());
-    }
-
-    @Override
-    public void send() {
-        running().ifPresent(part -> {
-            part.send();
-            if (part.isFinished()) {
-                partEnded.complete(part);
-            }
-        });
-    }
-
-    @Override
-    public void stop() {
-        super.stop();
-        running().ifPresent(Step::stop);
-    }
-
-    @Override
-    public List<Verification> verifications() {
-        return results;
-    }
-
-    @Override
-    public List<MoveCheck> openChecks() {
-        return checks.stream().filter(MoveCheck::isWorthRepeating).toList();
-    }
-
-    @Override
-    public int doneSlots() {
-        return parts.stream().mapToInt(Step::doneSlots).sum();
-    }
-
-    @Override
-    public long movedKeys() {
-        return parts.stream().mapToLong(Step::movedKeys).sum();
-    }
-
-    @Override
-    public double travelling() {
-        return running().map(Step::travelling).orElse(0.0);
-    }
-
-    @Override
-    public Optional<Reason> awaited() {
-        return running().flatMap(Step::awaited);
     }
 }

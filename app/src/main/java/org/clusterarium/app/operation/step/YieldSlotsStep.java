@@ -14,8 +14,8 @@ import org.clusterarium.model.topology.SlotSet;
 final class YieldSlotsStep extends SlotTableStep {
     private final NodeId owner;
 
-    YieldSlotsStep(StepContext context, PlanStep.YieldSlots step) {
-        super(context, step.node(), step.slots());
+    YieldSlotsStep(PlanStep.YieldSlots step) {
+        super(step.node(), step.slots());
         owner = step.owner();
     }
 

@@ -44,13 +44,12 @@ class AgreementStepTest {
             // the old owner has let it go, the new one does not know
             assertThat(cluster.send(0, "CLUSTER", "SETSLOT", "7", "NODE", target.value()))
                     .isEqualTo(NodeReply.Text.of("OK"));
-            AgreementStep step = step(
+            RunningStep step = step(
                     gateway,
                     now,
                     List.of(),
                     new PlanStep.MoveSlots(
                             new SlotMove(now.myself().orElseThrow().id(), target, SlotSet.ofSlots(List.of(7)))));
-            step.begin();
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             assertThat(cluster.send(1, "CLUSTER", "NODES").text().orElseThrow()).contains("connected 7 8192-16383");
@@ -76,8 +75,7 @@ class AgreementStepTest {
                     .get(0);
             PlannedNode planned = new PlannedNode(itself.id(), stranger.address(), "");
             NodeId member = now.nodes().get(0).id();
-            AgreementStep step = step(gateway, now, List.of(planned), new PlanStep.Meet(member, itself.id()));
-            step.begin();
+            RunningStep step = step(gateway, now, List.of(planned), new PlanStep.Meet(member, itself.id()));
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             assertThat(cluster.send(1, "CLUSTER", "NODES").text().orElseThrow())
@@ -95,8 +93,7 @@ class AgreementStepTest {
             ClusterTopology now = ClusterNodesParser.parse(
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             cluster.server(3).kill();
-            AgreementStep step = step(gateway, now, List.of(), new PlanStep.Forget(dead, List.of()));
-            step.begin();
+            RunningStep step = step(gateway, now, List.of(), new PlanStep.Forget(dead, List.of()));
             Eventually.isTrue("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             for (int i = 0; i < 3; i++) {
@@ -107,7 +104,7 @@ class AgreementStepTest {
     }
 
     /** The wait after a step that the journal calls done. */
-    private static AgreementStep step(
+    private static RunningStep step(
             ServerGateway gateway, ClusterTopology now, List<PlannedNode> newcomers, PlanStep done) {
         Plan plan = new Plan(PlanKind.RESHARD, DeploymentIdentity.of(now), newcomers, List.of(done));
         OperationContext servers =
@@ -118,6 +115,6 @@ class AgreementStepTest {
                         .after(new OperationEvent.Begun(0))
                         .after(new OperationEvent.Done(0)),
                 Runnable::run);
-        return new AgreementStep(context);
+        return RunningStep.start(context, new AgreementStep(context));
     }
 }

@@ -39,8 +39,8 @@ class DeleteSlotsStepTest {
             cluster.send(0, "SELECT", "2");
             assertThat(cluster.send(0, "SET", "bar", "1")).isEqualTo(NodeReply.Text.of("OK"));
 
-            DeleteSlotsStep full = step(gateway, now, owner, slot);
-            DeleteSlotsStep empty = step(gateway, now, owner, slot + 1);
+            RunningStep full = step(gateway, now, owner, slot);
+            RunningStep empty = step(gateway, now, owner, slot + 1);
 
             assertThat(full.failure()).isPresent();
             assertThat(empty.failure()).isEmpty();
@@ -49,13 +49,12 @@ class DeleteSlotsStepTest {
         }
     }
 
-    private static DeleteSlotsStep step(ServerGateway gateway, ClusterTopology now, NodeId owner, int slot) {
+    private static RunningStep step(ServerGateway gateway, ClusterTopology now, NodeId owner, int slot) {
         PlanStep.DeleteSlots planned = new PlanStep.DeleteSlots(owner, SlotSet.ofSlots(List.of(slot)));
         Plan plan = new Plan(PlanKind.UNDO, DeploymentIdentity.of(now), List.of(), List.of(planned));
         OperationContext servers =
                 new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, Path.of(""));
-        DeleteSlotsStep step = new DeleteSlotsStep(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), planned);
-        step.begin();
+        RunningStep step = RunningStep.start(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), new DeleteSlotsStep(planned));
         Eventually.isTrue("the step ends", step::isFinished);
         return step;
     }

@@ -57,11 +57,14 @@ class WaitingStepsTest {
                 RunnerOptions.DEFAULT);
     }
 
+    private static RunningStep start(StepContext context, PlanStep planned) {
+        return RunningStep.start(context, Step.of(context, planned));
+    }
+
     @Test
     void afterSecondsItIsToldWhichNodeIsWaitedFor() {
-        AwaitReturnStep step = new AwaitReturnStep(
+        RunningStep step = start(
                 context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
-        step.begin();
         clock.pass(1);
         assertThat(step.awaited()).isEmpty();
         clock.pass(4);
@@ -89,7 +92,7 @@ class WaitingStepsTest {
      * @param millis of each second in which the replica says that it copies
      */
     private String copyingFor(int millis, String master) {
-        AwaitReplicaStep step = new AwaitReplicaStep(
+        RunningStep step = start(
                 context(
                         command -> {
                             boolean copies = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime()) % 1000 < millis;
@@ -98,7 +101,6 @@ class WaitingStepsTest {
                         },
                         master),
                 new PlanStep.AwaitReplica(AWAY, OTHER));
-        step.begin();
         clock.pass(200);
         return step.awaited().or(step::failure).map(Reason::text).orElse("");
     }
@@ -113,9 +115,8 @@ class WaitingStepsTest {
                             default -> new NodeReply.Unreachable("connection refused", TroubleKind.LOST);
                         }),
                 "");
-        DeleteCopiesStep step = new DeleteCopiesStep(
+        RunningStep step = start(
                 context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
-        step.begin();
         assertThat(step.failure()).hasValueSatisfying(why -> {
             assertThat(why.what()).isEqualTo(PlanObstacle.LISTS_NO_KEYS);
             assertThat(why.text()).endsWith(": connection refused").doesNotContain("10.0.0.1");
