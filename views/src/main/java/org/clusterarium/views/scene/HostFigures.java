@@ -2,10 +2,8 @@ package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -191,12 +189,12 @@ final class HostFigures {
 
     /** Cuts or connects one gap, and keeps the others. A lab has two sides only, so all hosts at the left change sides. */
     static Fault turning(List<String> names, int right, Set<String> cut) {
-        Map<Boolean, List<String>> sides = names.stream()
-                .collect(Collectors.groupingBy(name -> cut.contains(name) != (names.indexOf(name) < right)));
-        return sides.size() < 2
-                ? new Fault.HealPartition()
-                : new Fault.Partition(
-                        sides.get(sides.get(true).size() <= sides.get(false).size()));
+        List<String> one = names.stream()
+                .filter(name -> cut.contains(name) != (names.indexOf(name) < right))
+                .toList();
+        List<String> other = names.stream().filter(name -> !one.contains(name)).toList();
+        List<String> smaller = one.size() <= other.size() ? one : other;
+        return smaller.isEmpty() ? new Fault.HealPartition() : new Fault.Partition(smaller);
     }
 
     private void zigzag(Box gap) {
