@@ -65,6 +65,17 @@ class SeveralMastersTest {
                 .isEmpty();
     }
 
+    @Test
+    void anOutageIsDatedByItsFailureAndNotByItsVerdict() {
+        after(10);
+        kill(master(0).instance().address());
+
+        DeploymentStatus status = after(3);
+
+        assertThat(status.state()).isEqualTo(HealthState.OUTAGE);
+        assertThat(status.sinceMicros()).isEqualTo(status.lastIncident().orElseThrow().startMicros());
+    }
+
     private MasterReport master(int number) {
         return lab.latest().sentinels().all().getFirst().masters().get(number);
     }

@@ -144,6 +144,8 @@ class FilesOfRealServersTest {
         Files.delete(folder.resolve("dump.rdb"));
         try (BytesClient client = new BytesClient(JAVA_PORT)) {
             try (RealServer replica = startRedis88("--replicaof", "127.0.0.1", Integer.toString(JAVA_PORT))) {
+                // a write before the first replica moves no offset, so WAIT would not wait for it
+                assertThat(client.call("WAIT", "1", "30000")).isEqualTo(1L);
                 client.call("COPY", "seats", "copy");
                 assertThat(client.call("WAIT", "1", "30000")).isEqualTo(1L);
                 assertThat(replica.call("DUMP", "seats")).isEqualTo(dumped);

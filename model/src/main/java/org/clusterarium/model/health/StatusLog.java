@@ -1,5 +1,6 @@
 package org.clusterarium.model.health;
 
+import java.util.Set;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,11 @@ import org.clusterarium.model.incident.Incident;
 
 /** Makes the status of a deployment, and remembers since when it is in its state and how its day was. Pure; not thread-safe. */
 public final class StatusLog {
+    private static final Set<HealthState> UNTROUBLED = Set.of(HealthState.HEALTHY, HealthState.UNKNOWN);
+
+    /** Twice the default node timeout. */
+    private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
+
     private final DayLog day = new DayLog();
     private final Map<String, StatusLog> masters = new HashMap<>();
     private Optional<HealthState> state = Optional.empty();
@@ -59,8 +65,15 @@ public final class StatusLog {
         HealthState next = standing.health().state();
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
+            // the verdict comes seconds after the failure that began the trouble
+            boolean begins = next != HealthState.HEALTHY && state.filter(UNTROUBLED::contains).isPresent();
+            long earliest = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
+            sinceMicros = incidents.stream()
+                    .filter(incident -> begins && incident.endMicros().isEmpty() && incident.startMicros() > earliest)
+                    .mapToLong(Incident::startMicros)
+                    .filter(start -> now.timeMicros() - start <= MAX_VERDICT_DELAY_MICROS)
+                    .reduce(now.timeMicros(), Math::min);
             state = Optional.of(next);
-            sinceMicros = now.timeMicros();
         }
         return new DeploymentStatus(
                 name, standing, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);

@@ -46,6 +46,11 @@ public final class NodeReferences {
         }
     }
 
+    /** Returns the text with dots in place of each reference. */
+    public static String blank(String text) {
+        return REFERENCE.matcher(text).replaceAll("…");
+    }
+
     private static String value(
             MatchResult name, List<LabNode> nodes, DeploymentSnapshot now, Optional<NodeAddress> started) {
         Place place = name.group(2) == null

@@ -1,5 +1,6 @@
 package org.clusterarium.model.topology;
 
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Numbers of shards, from 0, by which views colour and name them. A shard keeps its number when its master is replaced by a replica, when
  * the old master is dead without slots and when it comes back as a replica; new shards take the lowest free number in order of
- * their lowest slot. Immutable: {@link #next} gives the numbering that follows.
+ * their largest range of slots. Immutable: {@link #next} gives the numbering that follows.
  */
 public final class ShardNumbering {
     /** The number of a node that belongs to no shard: a master that never owned slots, or a node never seen. */
@@ -40,7 +41,7 @@ public final class ShardNumbering {
     public ShardNumbering next(ClusterTopology topology) {
         List<ClusterNode> owners = topology.masters().stream()
                 .filter(topology::isServing)
-                .sorted(ClusterNode.BY_LOWEST_SLOT)
+                .sorted(Comparator.comparingInt(ShardNumbering::largestRangeStart).thenComparing(ClusterNode.BY_LOWEST_SLOT))
                 .toList();
         Map<NodeId, Integer> next = new TreeMap<>();
         heirs(owners).forEach((number, heir) -> next.put(heir.id(), number));
@@ -58,6 +59,14 @@ public final class ShardNumbering {
         owners.forEach(owner -> nextSlots.put(next.getOrDefault(owner.id(), NONE), owner.slots()));
         follow(topology, next, taken);
         return numbers.equals(next) && slots.equals(nextSlots) ? this : new ShardNumbering(next, nextSlots);
+    }
+
+    /** A few moved slots then change neither the order nor the colours. */
+    private static int largestRangeStart(ClusterNode owner) {
+        return owner.slots().ranges().stream()
+                .max(Comparator.comparingInt(SlotRange::size))
+                .map(SlotRange::first)
+                .orElse(0);
     }
 
     /** If several masters had the same number, the one with most of its slots keeps it. */

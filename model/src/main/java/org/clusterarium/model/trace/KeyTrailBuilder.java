@@ -136,7 +136,7 @@ final class KeyTrailBuilder {
             isAtRisk = false;
             loss = Optional.empty();
         } else if (isAtRisk) {
-            loss = Optional.of(new Loss(lostMicros, own.node()));
+            loss = Optional.of(new Loss(lostMicros, loss.map(Loss::master).orElse(own.node())));
         } else {
             // its slot may have moved
             seen.copies().stream()

@@ -14,21 +14,24 @@ final class ProcessStory {
 
     private ProcessStory() {}
 
-    /** The step about a process that ended on a full disk, unless somebody killed it. */
+    /** The step about a process that no fault has killed: it ended on a full disk, or it was a master and was shut down. */
     static Optional<StoryStepBuilder> stopped(TraceEvent.ProcessChanged end, Timeline timeline) {
         long time = end.timeMicros();
-        LastingFaults faults = LastingFaults.at(timeline, time);
-        return timeline.snapshotAt(time).hosts().stream()
+        DeploymentSnapshot then = timeline.snapshotAt(time);
+        boolean isServing = then.topology().node(end.node()).filter(then.topology()::isServing).isPresent();
+        return then.hosts().stream()
                 .filter(host -> host.nodes().contains(end.node()))
                 .map(host -> host.host().name())
-                .filter(host -> faults.all().contains(new Fault.FullDisk(host)))
                 .filter(host -> timeline.events(time - NEAR_MICROS, time + NEAR_MICROS).stream()
                         .noneMatch(event -> event instanceof TraceEvent.FaultInjected injected
                                 && injected.fault() instanceof Fault.OfProcesses fault
                                 && fault.change() == Fault.Change.KILL
                                 && fault.isFor(host, end.node())))
                 .findFirst()
-                .map(host -> new StoryStepBuilder(StoryKind.STOPPED, end).subject(end.node()));
+                .flatMap(host -> LastingFaults.at(timeline, time).all().contains(new Fault.FullDisk(host))
+                        ? Optional.of(StoryKind.STOPPED)
+                        : Optional.of(StoryKind.SILENT).filter(any -> isServing))
+                .map(kind -> new StoryStepBuilder(kind, end).subject(end.node()));
     }
 
     /** The step about a master that is back with fewer than half of its keys. Clients write at once, so it is seldom seen with none. */

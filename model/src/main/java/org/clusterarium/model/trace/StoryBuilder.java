@@ -1,5 +1,6 @@
 package org.clusterarium.model.trace;
 
+import org.clusterarium.model.topology.ClusterTopology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -189,10 +190,14 @@ final class StoryBuilder {
         if (event instanceof FaultInjected injected && !(injected.fault() instanceof Fault.OfProcesses)) {
             return;
         }
-        int all = slotsOfMaster.size();
+        int all = 0;
         int living = 0;
         for (NodeId shard : slotsOfMaster.keySet()) {
             NodeId master = shards.getOrDefault(shard, Optional.empty()).orElse(shard);
+            if (hasGivenUpItsSlots(shard, event.timeMicros())) {
+                continue;
+            }
+            all++;
             if (!absent.isAway(master)) {
                 living++;
             } else if (shardOf.entrySet().stream()
@@ -212,6 +217,14 @@ final class StoryBuilder {
                     List.of(StoryKind.NO_MAJORITY, living),
                     new StoryStepBuilder(StoryKind.NO_MAJORITY, event).count(living, voters.needed()));
         }
+    }
+
+    /** Whether no member of a shard owns slots any more, and other masters own them all: it was resharded away. */
+    private boolean hasGivenUpItsSlots(NodeId shard, long micros) {
+        ClusterTopology then = timeline.snapshotAt(micros).topology();
+        return then.assignedSlots().equals(SlotSet.ALL)
+                && then.owners().stream().noneMatch(owner -> shard.equals(shardOf.getOrDefault(owner.id(), owner.id())))
+                && shards.getOrDefault(shard, Optional.empty()).map(then::slotsOf).orElse(SlotSet.EMPTY).isEmpty();
     }
 
     private void hit(NodeId node, boolean killed) {

@@ -1,5 +1,8 @@
 package org.clusterarium.views.chaos;
 
+import org.clusterarium.model.trace.LastingFaults;
+import java.util.TreeSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,12 +55,30 @@ final class GroupMoment {
             return new MomentSentence(
                     messages.get("moment.readOnly", String.join(", ", refusing), refusing.size()), "");
         }
+        Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
+        if (!cutOff.isEmpty()) {
+            String cut = messages.get("moment.cutOff", String.join(", ", new TreeSet<>(cutOff)), cutOff.size());
+            return new MomentSentence(lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "");
+        }
+        return served(shown, masters, names);
+    }
+
+    private MomentSentence served(DeploymentSnapshot shown, List<String> masters, NodeNames names) {
         List<String> away = answering(shown, false, names);
         MomentSentence state = new MomentSentence(
                 messages.get("moment.group.served", masters.size(), String.join(", ", masters)),
                 away.isEmpty() ? "" : messages.get("moment.group.away", String.join(", ", away), away.size()));
         // both tell what is so, and neither is a next step
-        return new MomentSentence(state.whole(), "");
+        boolean isUnwatched = !shown.sentinels().isEmpty()
+                && shown.sentinels().all().stream().noneMatch(SentinelReports.SentinelReport::answers);
+        return new MomentSentence(state.whole(), isUnwatched ? messages.get("moment.group.unwatched") : "");
+    }
+
+    /** What a Sentinel has published last in the latest story, as a sentence. */
+    private Optional<String> lastOfSentinels(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
+        List<StorySentence> said =
+                formatter.sentences(FailoverStory.latest(timeline, nowMicros).map(GroupMoment::ofSentinels), shown);
+        return said.isEmpty() ? Optional.empty() : Optional.of(said.getLast().text() + messages.get("moment.stop"));
     }
 
     /** Names of the masters that answer, or of all servers that do not. */
@@ -82,11 +103,9 @@ final class GroupMoment {
         if (watched.isEmpty()) {
             return new MomentSentence(silent, messages.get("moment.group.alone"));
         }
-        List<StorySentence> said =
-                formatter.sentences(FailoverStory.latest(timeline, nowMicros).map(GroupMoment::ofSentinels), shown);
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Hindrance.NONE && outlook.hindrance() != Hindrance.UNDER_WAY;
-        String now = said.isEmpty() || isHindered ? silent : said.getLast().text() + messages.get("moment.stop");
+        String now = isHindered ? silent : lastOfSentinels(timeline, shown, nowMicros).orElse(silent);
         return new MomentSentence(now, isHindered ? outlooks.hindrance(outlook) : "");
     }
 }

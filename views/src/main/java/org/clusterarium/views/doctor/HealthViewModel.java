@@ -310,7 +310,7 @@ public final class HealthViewModel {
         isChecking = false;
         HealthJudge.Checked checked = checks.get();
         Diagnosis made = checked.diagnose(slowNodes());
-        Optional<OperationState> underWay = operation.get();
+        Optional<OperationState> underWay = operation.get().filter(any -> moment.live().get());
         seen.set(new Seen(
                 Optional.of(underWay.map(made::during).orElse(made)),
                 seen.get().isExamining(),

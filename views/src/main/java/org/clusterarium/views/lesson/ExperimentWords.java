@@ -58,7 +58,9 @@ public final class ExperimentWords {
         return result.filter(known -> known.lost().isPresent())
                 .map(known -> {
                     List<String> all = outcome(known);
-                    String outage = all.size() > 2 ? all.get(1) : "";
+                    // beside lost writes, "Writes did not stop" would sound like good news
+                    boolean isCalm = known.refused() == 0 && known.outageMicros() < SHORTEST_OUTAGE_MICROS;
+                    String outage = all.size() > 2 && !(isCalm && known.lost().orElseThrow() > 0) ? all.get(1) : "";
                     return known.lost().orElseThrow() > 0 || outage.isEmpty()
                             ? new MomentSentence(all.getLast(), outage)
                             : new MomentSentence(outage, all.getLast());

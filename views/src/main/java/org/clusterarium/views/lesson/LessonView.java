@@ -43,6 +43,7 @@ public final class LessonView extends VBox {
     private final Button back;
     private final Button next;
     private final Subscription updates;
+    private boolean wasAsking;
 
     /** @param texts of the bundle {@code Lesson} */
     public LessonView(LessonViewModel viewModel, Messages texts) {
@@ -128,7 +129,10 @@ public final class LessonView extends VBox {
         int number = viewModel.page().get() + 1;
         int all = given.get().pages().size();
         String place = texts.get("title", given.get().title(), number, all);
-        if (!place.equals(title.getText())) {
+        // the class must see the right answer when it appears
+        boolean isAnswered = wasAsking && !viewModel.isAsking();
+        wasAsking = viewModel.isAsking();
+        if (!place.equals(title.getText()) || isAnswered) {
             scroll.setVvalue(0);
         }
         title.setText(place);
@@ -183,7 +187,7 @@ public final class LessonView extends VBox {
     private Node view(Lesson.Block block) {
         return switch (block) {
             case Lesson.Prose prose ->
-                new ProseView(prose.with(viewModel::withAddresses).markdown());
+                new ProseView(prose.with(viewModel::prose).markdown());
             case Lesson.Question question -> question(question);
             case Lesson.Trial trial -> trial(trial.experiment());
             case Lesson.Goal goal ->

@@ -209,11 +209,12 @@ public final class LessonViewModel {
         changed();
     }
 
+    /** When a lab ends, the window shows another open one. The start waits for that, or the lesson would take that lab for its own. */
     private void startLab() {
-        isStarting = labs.getValue().isPresent();
-        lesson.get()
-                .ifPresent(given ->
-                        labs.getValue().ifPresent(port -> port.start(given.lab().called(given.title()))));
+        windowThread.execute(() -> lesson.get().ifPresent(given -> labs.getValue().ifPresent(port -> {
+            isStarting = true;
+            port.start(given.lab().called(given.title()));
+        })));
     }
 
     private void endLab() {
@@ -370,6 +371,11 @@ public final class LessonViewModel {
                 .orElse(text);
     }
 
+    /** A text of the page. While the lab starts, dots stand for its addresses. */
+    String prose(String text) {
+        return isReady() ? withAddresses(text) : NodeReferences.blank(text);
+    }
+
     /** The lab of the lesson; empty while it starts. */
     Optional<Deployment> lab() {
         return lab;
@@ -439,7 +445,7 @@ public final class LessonViewModel {
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
     public void goOn() {
-        if (scroll.test(1) || isRunning()) {
+        if (scroll.test(1) || isRunning() || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
             return;
         }
         Optional<Lesson> following = lesson.get()

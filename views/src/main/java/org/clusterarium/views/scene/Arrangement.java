@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.topology.Capability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,7 @@ final class Arrangement {
                 Stream.concat(cells.spots().stream(), full.spots().stream()).toList());
     }
 
-    /** Real servers stand in the order of their first masters' slots, so that the ribbons do not cross. */
+    /** The hosts of a real cluster stand in the order of their first masters' slots, so that the ribbons do not cross. */
     private List<Column> hosts() {
         List<Actor> sentinels = actors.values().stream()
                 .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
@@ -114,7 +115,7 @@ final class Arrangement {
                             .map(Actor::id)
                             .toList()));
         }
-        if (!moment.isLab()) {
+        if (!moment.isLab() && moment.snapshot().topology().has(Capability.SLOTS)) {
             hosts.sort(Comparator.comparingInt(host -> host.servers().stream()
                     .filter(moment.firstMasters()::contains)
                     .mapToInt(moment.shards()::of)

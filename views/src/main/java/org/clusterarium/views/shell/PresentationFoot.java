@@ -1,5 +1,7 @@
 package org.clusterarium.views.shell;
 
+import javafx.beans.value.ObservableValue;
+import java.util.Optional;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import javafx.scene.Node;
@@ -20,6 +22,10 @@ final class PresentationFoot extends VBox {
         sentence = new MomentView(time.moment(), lesson, language);
         timeline = new TimelineBar(time, moment, language);
         getChildren().setAll(sentence, timeline);
+        // between two lessons they would still tell of the lab that has ended
+        ObservableValue<Boolean> isWatching = time.moment().deployment().map(Optional::isPresent);
+        sentence.visibleProperty().bind(isWatching);
+        timeline.visibleProperty().bind(isWatching);
     }
 
     /** Takes the sentence out, so that it stands below the picture only. A lesson beside both then has more room. */

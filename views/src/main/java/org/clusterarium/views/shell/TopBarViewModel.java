@@ -19,7 +19,7 @@ public final class TopBarViewModel {
         LIVE,
         /** The present, of which nothing is known: no node answers. */
         SILENT,
-        /** Time waits for the messages of an election. */
+        /** Time waits for the messages of an election, or while a step is explained. */
         SLOWED,
         REPLAY,
         PAUSED
@@ -85,7 +85,7 @@ public final class TopBarViewModel {
         if (!moment.playing().get()) {
             return MomentKind.PAUSED;
         }
-        if (moment.waiting().get()) {
+        if (moment.waiting().get() || moment.live().get() && moment.explainedStep().isPresent()) {
             return MomentKind.SLOWED;
         }
         if (!moment.live().get()) {

@@ -441,17 +441,21 @@ public final class FindingWords {
     }
 
     public String slots(SlotSet slots) {
-        String ranges = listed(slots.ranges().stream().map(SlotRange::toString).toList());
+        String ranges = listed(slots.ranges().stream().map(SlotRange::toString).toList(), "andMoreRanges");
         return slots.size() == 1
                 ? texts.get("slots.one", ranges)
                 : texts.get("slots.many", quantities.count(slots.size()), ranges);
     }
 
     private String listed(List<String> items) {
+        return listed(items, "andMore");
+    }
+
+    private String listed(List<String> items, String more) {
         String separator = texts.get("separator");
         if (items.size() <= mostListed) {
             return String.join(separator, items);
         }
-        return texts.get("andMore", String.join(separator, items.subList(0, mostListed)), items.size() - mostListed);
+        return texts.get(more, String.join(separator, items.subList(0, mostListed)), items.size() - mostListed);
     }
 }

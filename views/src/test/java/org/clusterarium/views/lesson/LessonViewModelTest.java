@@ -2,6 +2,7 @@ package org.clusterarium.views.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.Executor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class LessonViewModelTest {
     private final List<Object> asked = new ArrayList<>();
+    private Executor windowThread = Runnable::run;
     private final MomentViewModel moment = new MomentViewModel();
     private final SampleDeployment sample = new SampleDeployment(SampleDeployment.KILL - 1_000_000);
     private final LessonViewModel lesson = new LessonViewModel(
@@ -43,7 +45,7 @@ class LessonViewModelTest {
                     asked.add(deployment);
                 }
             })),
-            Runnable::run);
+            task -> this.windowThread.execute(task));
 
     private static Lesson given() {
         return LessonCatalog.lesson("a-host-dies", Locale.ENGLISH);
@@ -64,6 +66,20 @@ class LessonViewModelTest {
         lesson.close();
         assertThat(asked).last().isEqualTo(sample);
         assertThat(lesson.lesson().get()).isEmpty();
+    }
+
+    @Test
+    void theLabThatTheWindowShowsWhenOneEndsIsNotTakenForTheNextLessons() {
+        List<Runnable> later = new ArrayList<>();
+        windowThread = later::add;
+
+        lesson.open(given());
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL)));
+        later.forEach(Runnable::run);
+        moment.deployment().set(Optional.of(sample));
+
+        assertThat(lesson.lab()).contains(sample);
+        assertThat(lesson.isBeside().get()).isTrue();
     }
 
     @Test

@@ -2,6 +2,11 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.trace.KeyTrail;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.scene.Switch;
+import org.clusterarium.views.timeline.Phase;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -103,6 +108,50 @@ class FollowedKeyTest {
                 .asString()
                 .startsWith("A2 is the master");
         assertThat(tags()).containsEntry("A2", "hello = 3");
+    }
+
+    @Test
+    void theReasonOfALossStaysWhenTheOldMasterLeadsAgain() {
+        lab.inject(new Fault.Partition(List.of("host01")));
+        lab.runFor(1);
+        KeyClient.send(lab, "SET hello 4");
+        lab.runFor(SECOND / 2);
+        play("kill host01\nuntil promoted\nuntil writes go on\nconnect\nboot host01\nuntil healed");
+        play("redis-cli -h {1.ip} -p {1.port} cluster failover takeover\nwait 3");
+
+        KeyTrail trail = KeyTrail.at(lab.timeline(), lab.nowMicros()).orElseThrow();
+        NodeId acknowledgedBy = trail.write().orElseThrow().acknowledgedBy();
+        assertThat(lab.latest().topology().slotsOf(acknowledgedBy).isEmpty()).isFalse();
+        assertThat(trail.loss().orElseThrow().master()).isNotEqualTo(acknowledgedBy);
+    }
+
+    @Test
+    void theSentinelsFailoverOfAMasterThatIsCutOffIsTold() {
+        lab = form(Scenario.of(new LabOptions(3, 1, 2, 6_379, 2_000, "redis-7.0", 3), 3));
+        lab.inject(new Fault.Partition(List.of("host01")));
+
+        List<String> said = watch(8);
+
+        assertThat(said.getFirst()).isEqualTo("host01 is cut off from the other hosts.");
+        assertThat(said).anyMatch(sentence -> sentence.matches("S\\d.*")).last().asString().startsWith("Split brain");
+    }
+
+    @Test
+    void theTimelineOfAMasterThatIsShutDownIsNotHealthy() {
+        play("redis-cli -h {1.ip} -p {1.port} shutdown nosave\nwait 1");
+
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind().colour).isEqualTo(Token.DANGER);
+    }
+
+    @Test
+    void aHostOnAPhoneHasItsButton() {
+        lab = form(Scenario.of(new LabOptions(6, 3, 1, 7_000, 2_000), 1));
+        long now = lab.nowMicros();
+        Moment moment = Moment.of(lab, now, new ShardHistory(lab.timeline()).at(now));
+
+        LiveScene scene = new LiveScene(moment, Focus.NONE, new Viewport(374, 230, Locale.ENGLISH, true, false));
+
+        assertThat(scene.switches()).filteredOn(button -> button.kind() == Switch.Kind.KILL).hasSize(6);
     }
 
     @Test
