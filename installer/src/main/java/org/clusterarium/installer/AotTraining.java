@@ -43,13 +43,13 @@ final class AotTraining {
         }
     }
 
-    /** The same for the command line. */
+    /** Trains the command line, and writes its cache. */
     void commands(Path folder, Path cache) throws IOException {
         run(folder, cache, List.of(), List.of(), List.of("lab", "run", "--base-port", "0"));
     }
 
     /**
-     * The same for commands that are over in a moment, made as the build makes that of its own folder.
+     * Trains the commands that are over in a moment, and writes their cache as the build writes that of its own folder.
      *
      * @param script {@code make-cache}
      * @param program that is started with the cache

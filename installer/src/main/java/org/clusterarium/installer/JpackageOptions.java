@@ -34,7 +34,7 @@ final class JpackageOptions {
     }
 
     /**
-     * For the image: everything unpacked, as an installation has it.
+     * The options for the image: everything unpacked, as an installation has it.
      *
      * @param javaOptions of the launcher
      */
@@ -55,7 +55,7 @@ final class JpackageOptions {
         return options;
     }
 
-    /** For a package of the image. */
+    /** The options for a package of the image. */
     List<String> installer(String type) {
         List<String> options = new ArrayList<>(List.of("--type", type));
         common(options);

@@ -71,7 +71,7 @@ final class ProgramFiles {
         return options;
     }
 
-    /** The same options without the cache, as the run that makes it needs them. */
+    /** The options of the launcher without the cache, as the run that makes the cache needs them. */
     List<String> options() throws IOException {
         List<String> options = new ArrayList<>();
         List<String> files = new ArrayList<>(List.of("jvm.options", "installed.options"));

@@ -54,7 +54,7 @@ abstract class BaseCommand implements Callable<Integer> {
     /** Releases what the command has opened. */
     void close() {}
 
-    /** For what was typed wrongly. */
+    /** Returns the error for a wrong argument, which picocli prints with the usage. */
     final ParameterException bad(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

@@ -89,7 +89,7 @@ public record Connection(
         return with(List.of());
     }
 
-    /** The same, and some more nodes. */
+    /** Asks the known nodes again, and also these further nodes. */
     Connection with(List<NodeAddress> more) {
         return of(Stream.of(
                         answers.stream().map(NodeObservation::address),
@@ -161,7 +161,7 @@ public record Connection(
         return MergedView.of(views());
     }
 
-    /** Of the nodes that answered. */
+    /** The addresses of the nodes that answered. */
     List<NodeAddress> addresses() {
         return answers.stream().map(NodeObservation::address).toList();
     }

@@ -148,7 +148,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
         }
     }
 
-    /** Of a server that answers, but does not tell this user what it is. */
+    /** Explains why a server answers, but does not tell this user what it is. */
     private static String refusal(ServerGateway gateway, SecretSupplier secrets, NodeAddress seed) {
         NodeReply told = gateway.watcher().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
         if (!(told instanceof NodeReply.Failure refused)) {

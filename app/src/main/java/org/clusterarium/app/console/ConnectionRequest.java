@@ -56,7 +56,7 @@ public record ConnectionRequest(
         return new ConnectionRequest(saved, settings.withName(name), seeds, passwordFile, ask, other, sentinels);
     }
 
-    /** The same with another login. */
+    /** Returns a copy with another login. */
     ConnectionRequest as(String user, Optional<Path> file, boolean asks) {
         ConnectionSettings changed = new ConnectionSettings(
                 settings.name(),

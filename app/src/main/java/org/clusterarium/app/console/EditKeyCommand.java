@@ -177,7 +177,7 @@ final class EditKeyCommand extends KeyCommand {
         return ShellText.quoted(word, environment.system());
     }
 
-    /** Of the command that undoes it; empty if a copy is needed and missing. */
+    /** The option of the command that undoes a change; empty if a copy is needed and missing. */
     private Optional<String> option(KeyChange back, Optional<Path> copy, KeyDetails before) {
         Optional<String> file = copy.map(path -> quoted(path.toString()));
         return switch (back) {

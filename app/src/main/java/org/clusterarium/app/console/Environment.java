@@ -43,17 +43,17 @@ public record Environment(
         Properties properties, Map<String, String> variables, InputStream in, Optional<LabBorder> border) {
     /** Environment variable with the password, as redis-cli names it. */
     public static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
-    /** The same for a server outside the deployment. */
+    /** The variable with the password of a server outside the deployment. */
     public static final String OTHER_PASSWORD_VARIABLE = "CLUSTERARIUM_FROM_AUTH";
-    /** The same for Sentinels that have a password of their own. */
+    /** The variable with the password of Sentinels that have one of their own. */
     public static final String SENTINEL_PASSWORD_VARIABLE = "CLUSTERARIUM_SENTINEL_AUTH";
-    /** The same for the SSH server, or for the key file. */
+    /** The variable with the password of the SSH server, or of the key file. */
     public static final String SSH_PASSWORD_VARIABLE = "CLUSTERARIUM_SSH_PASSWORD";
 
     /** Variable that names the folder of the settings. The system property {@code clusterarium.config.dir} wins over it. */
     public static final String CONFIG_VARIABLE = "CLUSTERARIUM_CONFIG_DIR";
 
-    /** The same for the folder of audit log, journals and history, with the property {@code clusterarium.state.dir}. */
+    /** The variable that names the folder of audit log, journals and history. The property {@code clusterarium.state.dir} does the same. */
     public static final String STATE_VARIABLE = "CLUSTERARIUM_STATE_DIR";
 
     public Environment(Properties properties, Map<String, String> variables, InputStream in) {
@@ -117,7 +117,7 @@ public record Environment(
         return node -> node.hostAndPort().equals(address.get()) ? ofOther : own;
     }
 
-    /** For the server outside the deployment; none if it was not given. */
+    /** The login of the server outside the deployment; empty if none was given. */
     private Optional<NodeSecret> otherSecret(ConnectionRequest request) throws IOException {
         if (request.other().isEmpty()) {
             return Optional.empty();
@@ -137,7 +137,7 @@ public record Environment(
         }
     }
 
-    /** Of Sentinels that have a login of their own; none if it was not given. */
+    /** The login of Sentinels that have one of their own; empty if none was given. */
     public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
         return NodeSecret.given(
                 request.sentinels().user(),
@@ -241,14 +241,14 @@ public record Environment(
         return variable(OTHER_PASSWORD_VARIABLE).isPresent();
     }
 
-    /** The same for the source of a migration, whose password is that of {@link #OTHER_PASSWORD_VARIABLE}. */
+    /** Returns a copy for the source of a migration, whose password is in {@link #OTHER_PASSWORD_VARIABLE}. */
     Environment forSource() {
         Map<String, String> changed = new HashMap<>(variables);
         changed.put(PASSWORD_VARIABLE, variables.getOrDefault(OTHER_PASSWORD_VARIABLE, ""));
         return new Environment(properties, changed, in, border);
     }
 
-    /** The same with these passwords, and none from the environment. */
+    /** Returns a copy that has these passwords, and takes none from the environment. */
     public Environment with(Secrets secrets) {
         Map<String, String> changed = new HashMap<>(variables);
         Map.of(

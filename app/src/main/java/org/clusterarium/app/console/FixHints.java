@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.plan.PlanObstacle;
 
-/** By which option of {@code cluster fix} a person tells what a repair may give up. */
+/** Names the option of {@code cluster fix} that lets a repair give something up. */
 final class FixHints {
     /** Comes first: nothing is lost by it. */
     private static final String ELSEWHERE =

@@ -83,7 +83,7 @@ final class HealthReport {
         return new HealthReport(Health.of(findings, circumstances), untold, words);
     }
 
-    /** The same with what an earlier survey found: only what has got better since may be left to itself. */
+    /** Adds the findings of an earlier survey: only what has got better since may be left to itself. */
     HealthReport after(List<Finding> found) {
         earlier = List.copyOf(found);
         return this;

@@ -121,7 +121,7 @@ final class LabTestCommand extends BaseCommand {
                     "Folder for the page, JSON, JUnit XML and the application's output (default ${DEFAULT-VALUE}).")
     private Path folder = Path.of("clusterarium-test");
 
-    /** For the help and for completion. */
+    /** The names of the faults, for the help and for completion. */
     static final class FaultNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

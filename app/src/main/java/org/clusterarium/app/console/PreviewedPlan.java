@@ -86,7 +86,7 @@ record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveCo
                 MoveRisks.ofPace(context, plan, topology()).stream().toList()));
     }
 
-    /** For {@code --yes}: other users see the harm among the risks of the plan. */
+    /** Refuses a plan that does this harm. Only {@code --yes} needs that: other users see the harm among the risks of the plan. */
     void requireNo(Harm harm, ClusterGateway gateway) {
         for (Risk risk : preview().risks()) {
             if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {

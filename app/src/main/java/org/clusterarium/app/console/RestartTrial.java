@@ -54,7 +54,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
  */
 public final class RestartTrial implements OperationListener {
     private static final long SECOND = 1_000_000;
-    /** For so long a node is away during a restart. */
+    /** How long a node is away during a restart, in microseconds. */
     private static final long AWAY = 2 * SECOND;
     private static final long VERIFICATION = 2 * SECOND;
 

@@ -26,7 +26,7 @@ public final class SafeStop implements AutoCloseable {
         this(stop, wayOn, PATIENCE);
     }
 
-    /** The same, with another patience. */
+    /** Catches the signals, and waits at most this long for the safe point. */
     SafeStop(Runnable stop, String wayOn, Duration patience) {
         this.wayOn = wayOn;
         this.patience = patience;

@@ -19,7 +19,7 @@ final class Terminal {
     private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
     /** Windows Terminal, ConEmu and editors set one of these. The old console of Windows sets none, and prints escape codes as text. */
     private static final List<String> MODERN_ON_WINDOWS = List.of("WT_SESSION", "ConEmuANSI", "TERM_PROGRAM");
-    /** For the signs in our own texts. */
+    /** ASCII replacements of the signs in our own texts. */
     private static final Map<String, String> IN_ASCII =
             Map.of("–", "-", "…", "...", "→", "->", "•", "*", "×", "x", "µ", "u", "®", "(R)");
 

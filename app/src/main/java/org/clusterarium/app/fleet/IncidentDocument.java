@@ -27,7 +27,7 @@ public record IncidentDocument(
         HealthState worst,
         Optional<Instant> end,
         List<Fact> facts) {
-    /** Of an incident, so that a person can type it: its start in UTC. */
+    /** Formats the id of an incident, which a person can type: its start in UTC. */
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 

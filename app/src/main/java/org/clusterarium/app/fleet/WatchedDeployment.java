@@ -127,7 +127,7 @@ final class WatchedDeployment {
         }
     }
 
-    /** For a poll that leaves the state as it is. Empty if the incidents stay the same, too. */
+    /** Notes a poll that leaves the state as it is. Empty if the incidents stay the same, too. */
     private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
         tracked = now;
         tracker.note(now, before.standing().health());

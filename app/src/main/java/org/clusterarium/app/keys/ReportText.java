@@ -17,7 +17,7 @@ import org.clusterarium.views.words.Quantities;
 public final class ReportText {
     private static final int MOST_PREFIXES = 20;
     private static final int MOST_SLOTS = 5;
-    /** Of each type. */
+    /** How many large keys of each type are listed. */
     private static final int MOST_LARGE = 5;
 
     private static final int MOST_CHANGES = 10;

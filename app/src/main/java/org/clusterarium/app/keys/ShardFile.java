@@ -30,7 +30,7 @@ public final class ShardFile implements RdbSource, AutoCloseable {
         };
     }
 
-    /** The same for a report, which names the file itself. The file need not be a backup. */
+    /** Says why a file cannot be read, for a report that names the file itself. The file need not be a backup. */
     static String problem(RdbFormatException unread) {
         return unread.kind() == RdbFormatException.Kind.DAMAGED
                 ? String.valueOf(unread.getMessage())

@@ -114,7 +114,7 @@ final class Comparison implements AutoCloseable {
         keys.forEach(key -> repairs.replace(key, true));
     }
 
-    /** For the follower, which copies the keys again. Throws what has ended the comparison. */
+    /** Hands the keys that differ to the follower, which copies them again. Throws what has ended the comparison. */
     void takeSuspects(Replay replay) {
         failure.ifPresent(why -> {
             throw why;

@@ -18,11 +18,11 @@ import org.clusterarium.model.topology.NodeAddress;
 final class FormatInspection {
     /** Above the versions of Redis, and below those of Valkey. */
     private static final int NO_FORMAT = 79;
-    /** Of a server that tells no format and has an unknown version. No server reads what it writes, and it reads what all products share. */
+    /** The formats assumed of a server that tells none and has an unknown version. No server reads what it writes, and it reads what all products share. */
     private static final RdbVersions UNPROVEN = new RdbVersions(NO_FORMAT, NO_FORMAT, RdbVersions.SHARED);
 
     private static final int KEYS_PER_SCAN = 1_000;
-    /** For each database of a master, so that a preview takes seconds. */
+    /** The most SCAN commands for each database of a master, so that a preview takes seconds. */
     private static final int MAX_SCANS = 2_000;
 
     private FormatInspection() {}

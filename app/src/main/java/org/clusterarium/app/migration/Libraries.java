@@ -29,7 +29,7 @@ final class Libraries {
         return ServerFeatures.libraries(reply);
     }
 
-    /** Of all masters together. */
+    /** The function libraries of all masters together, with their code by name. */
     static Map<String, String> of(Links links, Layout layout) {
         Map<String, String> libraries = new HashMap<>();
         layout.addresses().forEach(master -> at(links, master).forEach(libraries::putIfAbsent));

@@ -126,7 +126,7 @@ final class Links implements AutoCloseable {
         return send(server, List.of(command)).getFirst();
     }
 
-    /** The same in a database. */
+    /** Sends a command to one database of a server, and returns any reply, also an error. */
     NodeReply tryAsk(NodeAddress server, int database, NodeCommand command) {
         return within(server, database, send(server, in(database, List.of(command))))
                 .getFirst();
@@ -149,7 +149,7 @@ final class Links implements AutoCloseable {
         });
     }
 
-    /** The same for commands whose effect no question shows. Returns a notice for each one that a server has confirmed, but has not counted as run. */
+    /** Sends commands that change servers and whose effect no question shows. Returns a notice for each one that a server has confirmed, but has not counted as run. */
     List<Notice> changeCounted(Collection<NodeAddress> servers, NodeCommand... commands) {
         Map<NodeAddress, List<NodeCommand>> question = each(servers, NodeCommand.of("INFO", "commandstats"));
         Map<NodeAddress, List<NodeReply>> before = exchange(question);
@@ -170,7 +170,7 @@ final class Links implements AutoCloseable {
         return info.part("cmdstat_" + command.right(), "calls").orElse(0);
     }
 
-    /** The same commands for each server. */
+    /** Pairs each server with these commands. */
     static Map<NodeAddress, List<NodeCommand>> each(Collection<NodeAddress> servers, NodeCommand... commands) {
         Map<NodeAddress, List<NodeCommand>> all = new LinkedHashMap<>();
         servers.forEach(server -> all.put(server, List.of(commands)));
@@ -264,7 +264,7 @@ final class Links implements AutoCloseable {
         scan(server, (keys, strings) -> portion.accept(keys));
     }
 
-    /** The same, with a question for the strings of each portion. Its answer can be wrong for keys that change meanwhile. */
+    /** Scans the keys of a server in portions, and offers a query for the strings of each portion. Its answer can be wrong for keys that change meanwhile. */
     void scan(NodeAddress server, BiConsumer<List<Key>, Supplier<List<Key>>> portion) {
         for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
             String cursor = "0";

@@ -239,7 +239,7 @@ public final class MigrationRun implements Migration {
         from.stillClosed().ifPresent(progress::note);
     }
 
-    /** For what must be done although a server is failing over. */
+    /** Repeats work that must be done although a server is failing over. */
     private void persistently(Runnable work) {
         while (true) {
             try {

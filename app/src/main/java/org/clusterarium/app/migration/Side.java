@@ -102,7 +102,7 @@ public final class Side {
         return layout;
     }
 
-    /** Of the masters. A survey does not have them for a cluster. */
+    /** The {@code run_id} of each master. A survey does not have them for a cluster. */
     private Map<NodeAddress, String> runIds(List<NodeObservation> answers) {
         List<NodeAddress> masters = answers.stream()
                 .filter(answer -> answer.info().master())
@@ -163,7 +163,7 @@ public final class Side {
         return layout;
     }
 
-    /** By which a migration recognises the deployment when it is resumed. */
+    /** The addresses by which a migration recognises the deployment when it is resumed. */
     List<String> places() {
         return last.servers().stream().map(this::place).toList();
     }

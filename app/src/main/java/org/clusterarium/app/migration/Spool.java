@@ -33,7 +33,7 @@ final class Spool {
     private static final RecordFile<StreamHead> FORMAT = Folders.format("Stream", StreamHead.class);
     private static final String LOG = "log-";
     private static final long SEGMENT_BYTES = 16 << 20;
-    /** Of what the target has confirmed. Its replicas may not have that yet. */
+    /** How many bytes stay on the disk after the target has confirmed them. Its replicas may not have that yet. */
     private static final long KEPT_BYTES = 64 << 20;
 
     private final int number;

@@ -44,7 +44,7 @@ final class Target implements AutoCloseable {
     private static final Set<String> OWN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
 
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
-    /** For a slot that is moving. After that the user is told. */
+    /** How long a write waits for a slot that is moving. After that the user is told. */
     private static final long PATIENCE_MILLIS = 5_000;
 
     private static final long DENIED_MILLIS = 10_000;
@@ -141,7 +141,7 @@ final class Target implements AutoCloseable {
         return List.copyOf(positions(IntStream.range(0, slots)).values());
     }
 
-    /** The same for any slots. */
+    /** The replies to HGETALL of the position keys of these slots. */
     SortedMap<Integer, NodeReply> positions(IntStream slots) {
         SortedMap<Integer, NodeReply> stored = new TreeMap<>();
         List<Transaction> questions = slots.mapToObj(slot -> new Transaction(

@@ -45,12 +45,12 @@ public final class KeyWeights {
 
     /** A big key. */
     public record Heavy(SlotPlace place, byte[] key, long bytes, boolean isString) {
-        /** For how long source and target serve no client while it moves, at most. */
+        /** The longest time, in milliseconds, in which source and target serve no client while the key moves. */
         public long millis() {
             return MoveRates.millisOfKey(bytes, isString);
         }
 
-        /** Of {@link org.clusterarium.model.plan.PlanObstacle#KEY_STALLS}. */
+        /** The facts for the sentence of {@link org.clusterarium.model.plan.PlanObstacle#KEY_STALLS}. */
         public Object[] facts(NodeId owner) {
             return new Object[] {name(), bytes >> 20, owner, TimeUnit.MILLISECONDS.toSeconds(millis() + 999)};
         }
@@ -250,7 +250,7 @@ public final class KeyWeights {
 
     /** How fast keys are looked at, so that clients of the servers do not notice it. Safe to share between servers. */
     public static final class ScanPace {
-        /** For a move that has begun: its clients wait for it anyway. */
+        /** No limit, for a move that has begun: its clients wait for it anyway. */
         public static final ScanPace FREE = new ScanPace(0, SurveyProgress.NONE, 0);
 
         private final long keysPerSecond;

@@ -86,7 +86,7 @@ public final class NodeRoutes {
                 target, secrets.secretFor(target).map(NodeRoutes::words).orElse(List.of()));
     }
 
-    /** Of all nodes that should answer, except some. */
+    /** The addresses of all nodes that should answer, except these. */
     public List<NodeAddress> addressesBut(Collection<NodeId> some) {
         return nodesBut(some).stream().map(this::addressOf).toList();
     }
@@ -126,7 +126,7 @@ public final class NodeRoutes {
      * by: a MIGRATE to the wrong port waits for its timeout ({@code cluster.c}, migrateGetSocket).
      */
     static final class PeerPorts {
-        /** Of servers that were not asked. */
+        /** The ports of servers that were not asked: those that they announce. */
         static final PeerPorts AS_ANNOUNCED = new PeerPorts(Map.of());
 
         private static final List<NodeCommand> QUESTIONS = Stream.of(

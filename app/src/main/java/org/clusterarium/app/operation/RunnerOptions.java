@@ -19,21 +19,21 @@ public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed
     public static final Set<PlanObstacle> HARM =
             Set.of(PlanObstacle.KEY_STALLS, PlanObstacle.TARGET_EVICTS, PlanObstacle.SERVER_FORGOTTEN);
 
-    /** For the window, which shows all risks before it begins. */
+    /** The options of the window, which shows all risks before it begins. */
     public static final RunnerOptions DEFAULT =
             new RunnerOptions(new MoveOptions(1, false, 8, false), 64, Set.of(), HARM);
 
-    /** The same, with another way of moving. */
+    /** Returns a copy with other options for moves. */
     public RunnerOptions withMove(MoveOptions other) {
         return new RunnerOptions(other, openSlots, relayed, accepted);
     }
 
-    /** The same, but for how many slots are open and what is {@link #accepted}. */
+    /** Returns a copy with another number of open slots, and other {@link #accepted} harm. */
     public RunnerOptions with(int open, Set<PlanObstacle> harm) {
         return new RunnerOptions(move, open, relayed, harm);
     }
 
-    /** The same, going on with an operation that copied from these. */
+    /** Returns a copy that continues an operation which has copied keys from these masters. */
     public RunnerOptions withRelayed(Set<NodeId> masters) {
         return new RunnerOptions(move, openSlots, masters, accepted);
     }

@@ -433,7 +433,7 @@ public final class ServerCapabilities {
         return of(node).usedBytes() >= LARGE_BYTES;
     }
 
-    /** For how long the node may keep silent before the others take it for dead, in milliseconds; very long if it does not tell. */
+    /** How long the node may keep silent before the others take it for dead, in milliseconds; very long if it does not tell. */
     public long nodeTimeoutMillis(NodeId node) {
         return of(node).nodeTimeoutMillis();
     }

@@ -51,7 +51,7 @@ public record ServerFeatures(
     /** Answered with what {@link #libraries} reads. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
-    /** Of a server that may not tell, or was not asked. */
+    /** The features assumed of a server that may not tell, or was not asked. */
     static final ServerFeatures SILENT = new ServerFeatures(
             KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 

@@ -43,7 +43,7 @@ public final class InventedNames {
 
     private InventedNames() {}
 
-    /** For all hosts that a record names, however deep; it must be public, as all records in it. */
+    /** Invents names for all hosts that a record names, however deep; it must be public, as all records in it. */
     public static InventedNames of(Record whole) {
         InventedNames invented = new InventedNames();
         List<Record> parts = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class InventedNames {
         return hosts.stream().filter(name -> !name.matches(INVENTED)).toList();
     }
 
-    /** The same record with other names, also within its texts. */
+    /** Returns a copy of the record with the invented names, also within its texts. */
     @SuppressWarnings("unchecked")
     public <R extends Record> R in(R whole) {
         return (R) copy(whole, this::replaced, part -> {});

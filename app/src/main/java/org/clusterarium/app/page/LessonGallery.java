@@ -64,7 +64,7 @@ public record LessonGallery(List<LessonPage> lessons) {
             </html>
             """;
 
-    /** Of the scene of each picture, in pixels. */
+    /** The width of the scene of each picture, in pixels. */
     private static final int WIDTH = 480;
 
     private static final int HEIGHT = 280;

@@ -147,7 +147,7 @@ public final class Report {
         return InventedNames.of(content).realNames();
     }
 
-    /** The same with invented names for the deployment, its hosts and the masters of Sentinels, and without values of options that could name any. */
+    /** Returns a copy with invented names for the deployment, its hosts and the masters of Sentinels, and without values of options that could name any. */
     public Report withInventedNames() {
         Content replaced = InventedNames.of(content).in(content);
         ReportFacts facts = replaced.facts();

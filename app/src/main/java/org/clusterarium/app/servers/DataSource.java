@@ -18,7 +18,7 @@ public interface DataSource {
      */
     long download(NodeAddress node, OutputStream sink) throws IOException;
 
-    /** The same in every mode, for a person who has asked for just this, and knows that the server may have to fork. */
+    /** Downloads the data of a server in every mode. The person has asked for just this, and knows that the server may have to fork. */
     default long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
         return download(node, sink);
     }

@@ -79,18 +79,18 @@ public record GatewayOptions(
      */
     public record GatewayLimits(
             Duration connectTimeout, Duration commandTimeout, Duration shortestRetry, Duration longestRetry) {
-        /** For nodes on this machine. */
+        /** The limits for nodes on this machine. */
         public static final GatewayLimits DEFAULT = new GatewayLimits(
                 Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofMillis(800));
 
-        /** For nodes somewhere else: distance costs time, and a server that is down must not be hammered. */
+        /** The limits for remote nodes: distance costs time, and a server that is down must not be hammered. */
         public static final GatewayLimits REMOTE = new GatewayLimits(
                 Duration.ofSeconds(4), Duration.ofSeconds(4), Duration.ofMillis(100), Duration.ofSeconds(5));
 
-        /** For work on nodes somewhere else: behind a MIGRATE of a big key everything else waits for long. */
+        /** The limits for operations on remote nodes: behind a MIGRATE of a big key everything else waits for long. */
         public static final GatewayLimits OPERATION = new GatewayLimits(
                 Duration.ofSeconds(4), Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofSeconds(5));
-        /** The same, with another patience for replies. */
+        /** Returns a copy with another timeout for replies. */
         public GatewayLimits withCommandTimeout(Duration patience) {
             return new GatewayLimits(connectTimeout, patience, shortestRetry, longestRetry);
         }

@@ -142,7 +142,7 @@ final class KeyRelay implements AutoCloseable {
             }
         }
 
-        /** Of all slots that were begun, in their order; to be asked when no worker is on it any more. */
+        /** The outcome of each slot that was begun, in order. Call it when no worker is on it any more. */
         synchronized List<NodeReply> outcomes() {
             return begun.stream().flatMap(group -> group.outcomes().stream()).toList();
         }

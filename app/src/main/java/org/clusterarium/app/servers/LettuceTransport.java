@@ -42,7 +42,7 @@ final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
     private static final int MOST_ATTEMPTS = 100;
-    /** For all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
+    /** One timer serves all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
     private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
     private final GatewayOptions options;

@@ -46,7 +46,7 @@ public final class NodeSecret {
     }
 
     /**
-     * Of a server that was asked without this: it must speak RESP and want a login.
+     * Checks the reply of a server that was asked without this login: it must speak RESP and want a login.
      *
      * @throws TroubleException if it is not to get the password
      */
@@ -81,7 +81,7 @@ public final class NodeSecret {
     /** Where passwords come from: the environment, a prompt or a keyring, never an argument. Asked once per connection. */
     @FunctionalInterface
     public interface SecretSupplier {
-        /** For nodes that ask for no password. */
+        /** Supplies no password. */
         SecretSupplier NONE = node -> Optional.empty();
 
         Optional<NodeSecret> secretFor(NodeAddress node);

@@ -82,7 +82,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.single = new View(CommandPolicy::permits, false, polling);
     }
 
-    /** For a command line that is over in a second: without lettuce. */
+    /** Makes a gateway without Lettuce, for a command that is over in a second. */
     public static ServerGateway brief(GatewayOptions options) {
         return new ServerGateway(options, true);
     }
@@ -173,7 +173,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new View(CommandPolicy::permitsLook, true, polling);
     }
 
-    /** For a lab that asks its nodes for one key again and again. The commands count as polls. */
+    /** The gateway with which a lab asks its nodes for one key again and again. The commands count as polls. */
     public ClusterGateway onFollowedKey() {
         return new View(CommandPolicy::permits, true, direct);
     }
@@ -184,13 +184,14 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new View(CommandPolicy::permitsStep, false, direct);
     }
 
-    /** For a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
+    /** The gateway for a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
     public ClusterGateway onKeys() {
         return new View(CommandPolicy::permitsOnKey, false, direct);
     }
 
     /**
-     * For a command that a person typed, by {@link Verdict}. It has a connection of its own at each node, so that it delays nothing else. Logs keep the size
+     * The gateway for a command that a person typed; {@link Verdict} decides whether it may be sent. It has a connection of its own at each node, so that it
+     * delays nothing else. Logs keep the size
      * of its reply, not the reply.
      *
      * @param traits of a command, as the server's own table gives them
@@ -333,7 +334,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         options.listener().closed();
     }
 
-    /** The same servers with the allow-list and the transport of one purpose. */
+    /** A gateway to these servers with the allow-list and the transport of one purpose. */
     private class View implements ClusterGateway {
         private final BiPredicate<ConnectionMode, NodeCommand> policy;
         private final boolean watching;

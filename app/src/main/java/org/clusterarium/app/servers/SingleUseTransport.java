@@ -33,7 +33,7 @@ final class SingleUseTransport implements Transport {
         return answer;
     }
 
-    /** The same for a thread that may wait. */
+    /** Sends commands on a new connection, and blocks until the replies are there. */
     List<NodeReply> exchange(NodeAddress node, List<NodeCommand> commands) {
         List<NodeReply> replies = new ArrayList<>();
         try (DirectSocket socket = DirectSocket.open(options, node)) {

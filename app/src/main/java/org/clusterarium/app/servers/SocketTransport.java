@@ -42,7 +42,7 @@ final class SocketTransport implements Transport {
         this.patienceMillis = options.limits().commandTimeout().toMillis();
     }
 
-    /** For replies from now on, those to keys on their way left out. */
+    /** Sets the timeout for replies from now on, except those to commands that move keys. */
     void patience(Duration patience) {
         patienceMillis = patience.toMillis();
     }

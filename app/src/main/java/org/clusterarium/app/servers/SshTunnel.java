@@ -53,7 +53,7 @@ public final class SshTunnel implements Tunnel {
     private static final Duration PATIENCE = Duration.ofSeconds(6);
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
     private static final String LOOPBACK = "127.0.0.1";
-    /** Of the words {@code @revoked}, hosts, type of the key, key. */
+    /** The position of the key among the words {@code @revoked}, hosts, type of the key, key. */
     private static final int KEY_DATA = 3;
 
     private final SshSettings settings;

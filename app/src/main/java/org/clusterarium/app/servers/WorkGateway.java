@@ -13,10 +13,10 @@ import org.clusterarium.model.topology.NodeAddress;
 public interface WorkGateway extends DataSource {
     ConnectionMode mode();
 
-    /** For observers: the addresses are taken as reachable ones. */
+    /** The gateway for polls and surveys. It takes addresses as reachable ones. */
     ClusterGateway watcher();
 
-    /** For the steps of a journalled plan, which may do more than single commands. */
+    /** The gateway for the steps of a journalled plan, which may do more than single commands. */
     ClusterGateway carryingOut();
 
     /**

@@ -22,7 +22,7 @@ public final class AtomicFile {
         write(named, content, true);
     }
 
-    /** The same for a file that is made for others, such as a web page: who may read it is decided as for every new file of the user. */
+    /** Replaces or creates a file that is made for others, such as a web page. Who may read it is decided as for every new file of the user. */
     public static void publish(Path named, byte[] content) throws IOException {
         write(named, content, false);
     }

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 final class CaseTag {
     private CaseTag() {}
 
-    /** The same in every version of Java, which specifies the hash code of strings. URL encoding never leaves an {@code @} in a name. */
+    /** Returns a tag that is equal in every version of Java, which specifies the hash code of strings. URL encoding never leaves an {@code @} in a name. */
     static String of(String name) {
         return HexFormat.of().toHexDigits(name.hashCode()) + "@";
     }

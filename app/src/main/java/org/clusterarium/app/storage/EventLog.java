@@ -96,7 +96,7 @@ public final class EventLog {
         addUntil(timeline, now, now.timeMicros() - LATE_MICROS);
     }
 
-    /** The same for all that happened, because nothing more will be known. */
+    /** Writes down all that has happened since the last time, because nothing more will be known. */
     public void finish(Timeline timeline, DeploymentSnapshot last) {
         addUntil(timeline, last, last.timeMicros() + LATE_MICROS);
     }

@@ -111,7 +111,7 @@ public final class ProcessLock implements AutoCloseable {
         return holder.isEmpty() ? "another process" : holder;
     }
 
-    /** For operations that have ended, which are not resumed. */
+    /** Deletes the lock of an operation that has ended, and is not resumed. */
     public static void forget(Path journal) throws IOException {
         Files.deleteIfExists(fileOf(journal));
     }

@@ -13,7 +13,7 @@ public final class Display {
     /** Environment variable that forbids the window when it is 1. */
     public static final String HEADLESS_VARIABLE = "CLUSTERARIUM_HEADLESS";
 
-    /** Of the kernel's own drivers, of NVIDIA's, of Windows' below Linux. */
+    /** The device files of the kernel's own graphics drivers, of NVIDIA's, and of Windows below Linux. */
     private static final List<String> GRAPHICS_DEVICES = List.of("dri", "nvidia0", "dxg");
 
     private Display() {}

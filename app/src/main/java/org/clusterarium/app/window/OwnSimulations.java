@@ -87,7 +87,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     }
 
     /**
-     * The same.
+     * Simulates a scenario, and shows it when it has formed.
      *
      * @param speed with which another future begins
      * @param ready gets it when it has formed, and what ends it

@@ -63,7 +63,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final Map<String, ConnectionSettings> saved = new LinkedHashMap<>();
     private final Map<String, RemoteSession> open = new LinkedHashMap<>();
 
-    /** Of the open ones: without a keychain the user has typed them. */
+    /** The passwords of the open connections: without a keychain the user has typed them. */
     private final Map<String, Secrets> inUse = new LinkedHashMap<>();
 
     private final WindowMigrations migrations;

@@ -40,7 +40,7 @@ final class RunningLabs implements AutoCloseable {
         return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
-    /** The same for a new simulation, which is shown in any case. */
+    /** Tells that a new simulation is being prepared, and lets the user cancel it. It is shown in any case. */
     Arrival prepare(String name) {
         return new Preparation(name, () -> true);
     }

@@ -190,9 +190,9 @@ public final class Directives {
             ALL.number("cluster-announce-bus-port", 0, 0, 65535);
     public static final Directive<String> CLUSTER_PREFERRED_ENDPOINT_TYPE =
             ALL.word("cluster-preferred-endpoint-type", "ip", "ip", "hostname", "unknown-endpoint");
-    /** Of Valkey 8: whether CLUSTER SLOT-STATS counts time and traffic of each slot. */
+    /** Whether CLUSTER SLOT-STATS counts time and traffic of each slot (Valkey 8). */
     public static final Directive<Boolean> CLUSTER_SLOT_STATS_ENABLED = ALL.yesNo("cluster-slot-stats-enabled", false);
-    /** Of Valkey 9: how many migrations of slots CLUSTER GETSLOTMIGRATIONS remembers. */
+    /** How many migrations of slots CLUSTER GETSLOTMIGRATIONS remembers (Valkey 9). */
     public static final Directive<Long> CLUSTER_SLOT_MIGRATION_LOG_MAX_LEN =
             ALL.number("cluster-slot-migration-log-max-len", 1000, 0, MOST_INT);
 

@@ -22,7 +22,7 @@ final class RepeatedLines {
         }
     }
 
-    /** Of a line that can be repeated {@code user} or {@code sentinel <option>}, else null. */
+    /** Returns {@code user} or {@code sentinel <option>} for a line that can be repeated, else null. */
     static @Nullable String kind(String line) {
         String[] words = line.trim().toLowerCase(Locale.ROOT).split("[ \t]+", 3);
         if (words[0].equals(ConfigRewriter.USER)) {

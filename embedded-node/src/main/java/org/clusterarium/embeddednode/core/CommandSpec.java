@@ -39,7 +39,7 @@ public record CommandSpec(String name, int arity, Set<CommandFlag> flags, Keys k
         return flags.contains(flag);
     }
 
-    /** The same command with other flags. */
+    /** Returns a copy of the command with other flags. */
     public CommandSpec withFlags(Set<CommandFlag> others) {
         return new CommandSpec(name, arity, others, keys, doc, handler);
     }

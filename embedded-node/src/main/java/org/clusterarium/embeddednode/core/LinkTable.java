@@ -18,7 +18,7 @@ public final class LinkTable<V> {
     /** The golden ratio as a fraction of 2^64: numbers that follow each other are spread evenly (Fibonacci hashing). */
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
-    /** Of the blocks: the numbers in them without their last bits. */
+    /** The number of each block: the numbers in it without their last bits. */
     private long[] numbers = new long[SMALLEST];
     /** Null where no block is; whichever found no room where its number belongs is in one of the next places. */
     private Object[] @Nullable [] blocks = new Object[SMALLEST][];

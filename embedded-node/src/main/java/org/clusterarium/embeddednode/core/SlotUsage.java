@@ -10,7 +10,7 @@ public final class SlotUsage {
     private static final long NANOS_PER_MICRO = 1000;
 
     private final NodeConfig config;
-    /** Of slots that were used: most nodes of large simulations never need this. */
+    /** The costs of the slots that were used. Most nodes of large simulations never need them. */
     private final Map<Integer, Cost> costs = new HashMap<>();
 
     private static final class Cost {

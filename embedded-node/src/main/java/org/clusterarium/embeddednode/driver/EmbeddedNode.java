@@ -73,7 +73,7 @@ public final class EmbeddedNode implements AutoCloseable {
             this(config, configFile, tap, seed, kind, NodeNetwork.AS_IT_IS, NodeDisk.AS_IT_IS);
         }
 
-        /** The same on another network, with another disk. */
+        /** Returns a copy that uses another network and another disk. */
         public Start on(NodeNetwork others, NodeDisk own) {
             return new Start(config, configFile, tap, seed, kind, others, own);
         }

@@ -142,12 +142,12 @@ public final class Tls {
                 .build();
     }
 
-    /** For a connection to {@code tls-port}. */
+    /** The TLS handler of a connection to {@code tls-port}. */
     ChannelHandler ofClient(Channel channel) {
         return accepted(channel, config.get(TLS.authClients));
     }
 
-    /** For a link that another node has opened. */
+    /** The TLS handler of a link that another node has opened. */
     ChannelHandler ofBus(Channel channel) {
         return accepted(channel, "yes");
     }
@@ -162,7 +162,7 @@ public final class Tls {
         return handler(engine);
     }
 
-    /** For a connection that this node opens. */
+    /** The TLS handler of a connection that this node opens. */
     ChannelHandler ofOutbound(Channel channel) {
         return handler(connecting.newEngine(channel.alloc()));
     }

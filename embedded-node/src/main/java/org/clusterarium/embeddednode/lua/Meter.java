@@ -78,7 +78,7 @@ final class Meter {
         }
     }
 
-    /** For what a variable reaches at once. */
+    /** Counts memory that a variable reaches at once. */
     void grow(long bytes) {
         account.bytes += bytes;
         if (account.bytes > account.measureAbove) {
@@ -92,7 +92,7 @@ final class Meter {
         work(bytes / BYTES_PER_STEP);
     }
 
-    /** For what a builtin makes; call it before the allocation. */
+    /** Counts memory that a builtin makes; call it before the allocation. */
     void allocate(long bytes) {
         grow(bytes);
         unfinished += bytes;
@@ -102,7 +102,7 @@ final class Meter {
         allocate(STRING_BYTES + length);
     }
 
-    /** For what the node keeps until the script ends. */
+    /** Counts memory that the node keeps until the script ends. */
     void hold(long bytes) {
         grow(bytes);
         held += bytes;

@@ -49,7 +49,7 @@ record Printf(String flags, int width, int precision) {
                 + Math.abs(exponent);
     }
 
-    /** For e, E, f, g and G. */
+    /** Formats a number for the conversions e, E, f, g and G. */
     String floating(char kind, double number) {
         int digits = precision == UNSET ? DEFAULT_PRECISION : precision;
         double size = Math.abs(number);
@@ -69,7 +69,7 @@ record Printf(String flags, int width, int precision) {
                 Double.isFinite(number));
     }
 
-    /** For d, i, o, u, x and X. */
+    /** Formats a number for the conversions d, i, o, u, x and X. */
     String integer(char kind, long number) {
         boolean signed = kind == 'd' || kind == 'i';
         int radix = kind == 'o' ? 8 : signed || kind == 'u' ? 10 : 16;

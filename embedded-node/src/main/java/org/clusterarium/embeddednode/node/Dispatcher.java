@@ -31,7 +31,7 @@ final class Dispatcher implements CommandRunner {
     private final Execution execution;
     private final Execution queued;
 
-    /** For the commands of other clients in the middle of a slow script. */
+    /** Executes the commands of other clients in the middle of a slow script. */
     private final Execution inBetween;
     /** When the command before was done: the next one begins then, so that each costs one look at the clock. */
     private long doneNanos;

@@ -50,7 +50,7 @@ public final class BeliefMatrix {
         }
     }
 
-    /** Of the members of a snapshot, and of nodes that only some observers know. Nodes in handshake that no other node knows are left out. */
+    /** Builds the matrix of the members of a snapshot, and of nodes that only some observers know. Nodes in handshake that no other node knows are left out. */
     public static BeliefMatrix of(DeploymentSnapshot snapshot) {
         Map<NodeId, Map<NodeId, ClusterNode>> views = new TreeMap<>();
         Map<NodeId, ClusterNode> nodes = new LinkedHashMap<>(snapshot.topology().byId());

@@ -35,7 +35,7 @@ public record ClusterObservation(
         configuration = sorted(configuration);
     }
 
-    /** Of views alone. */
+    /** An observation that has nothing but views. */
     public static ClusterObservation of(List<NodeView> views) {
         return new ClusterObservation(views, Map.of(), Map.of(), Map.of(), Map.of());
     }

@@ -16,7 +16,7 @@ public final class ConfigurationCheck {
     /** How many databases a node has in cluster mode; servers that do not know it have one. */
     public static final String DATABASES = "cluster-databases";
 
-    /** The same for a server outside a cluster; a member has it too, and does not heed it. */
+    /** The parameter for the number of databases outside a cluster; a member has it too, and does not heed it. */
     private static final String OUTSIDE_CLUSTERS = "databases";
 
     /** What to ask for with CONFIG GET; nothing here is a secret. */
@@ -33,7 +33,7 @@ public final class ConfigurationCheck {
             "maxmemory",
             "maxmemory-policy");
 
-    /** Of these, a replica with other values may not take over, or not hold its master's data when it does. */
+    /** If a replica has other values of these parameters, it may not take over, or not hold its master's data when it does. */
     static final Set<String> FOR_FAILOVERS = Set.of(
             DATABASES,
             "cluster-node-timeout",

@@ -69,7 +69,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
         return new LossForecast(lost, votes, fates, unprotected(topology, facts, owners, lost, fates));
     }
 
-    /** The same at a moment: nodes that have just died count as dead, though no other node may have noticed it yet. */
+    /** Forecasts a loss at a moment. Nodes that have just died count as dead, though no other node may have noticed it yet. */
     public static LossForecast of(DeploymentSnapshot shown, Collection<NodeId> dying) {
         Set<NodeId> dead = dead(shown);
         ClusterTopology known = shown.topology()

@@ -90,7 +90,7 @@ public final class Membership {
         return gaps.getOrDefault(node, List.of());
     }
 
-    /** Of all who are no members, in order of id. */
+    /** The gaps of all nodes that are no members, in order of id. */
     public List<Gap> gaps() {
         return gaps.values().stream().flatMap(List::stream).toList();
     }

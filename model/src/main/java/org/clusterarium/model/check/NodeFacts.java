@@ -56,7 +56,7 @@ public record NodeFacts(
         Optional<RepeatedImport> repeatedImport) {
     public static final NodeFacts UNKNOWN = new NodeFacts(0, 0, 0, 0, true);
 
-    /** Of a node that is well. */
+    /** The facts of a node that is well. */
     public NodeFacts(
             long keys, long usedMemoryBytes, long maxMemoryBytes, long replicationOffset, boolean masterLinkUp) {
         this(
@@ -164,7 +164,7 @@ public record NodeFacts(
     }
 
     /**
-     * The same with the figures of a later poll, which tells less: what it leaves out is as it was.
+     * Returns a copy with the figures of a later poll. A poll tells less than a survey, so what it leaves out stays as it was.
      *
      * @param isClusterUp whether the cluster is known to have come up since
      */
@@ -198,7 +198,7 @@ public record NodeFacts(
     }
 
     /**
-     * The same with what a closer look tells.
+     * Returns a copy with what only a survey finds out.
      *
      * @param maxMemory as CONFIG GET tells it
      * @param found all obstacles, with those that only other questions than INFO reveal

@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Whether the cluster would survive the loss of one host. */
 public final class PlacementCheck {
-    /** Of two masters that vote, one is no majority. */
+    /** The fewest masters that survive the loss of one: of two masters that vote, one is no majority. */
     private static final int FEWEST = 3;
 
     private final ClusterTopology topology;

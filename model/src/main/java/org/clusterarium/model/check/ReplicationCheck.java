@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
 public final class ReplicationCheck {
-    /** Of each replica: one when it joins, and one after an interruption. */
+    /** The full syncs that are normal for each replica: one when it joins, and one after an interruption. */
     private static final int USUAL_COPIES = 2;
 
     private ReplicationCheck() {}

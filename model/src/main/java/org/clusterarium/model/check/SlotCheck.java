@@ -130,7 +130,7 @@ public final class SlotCheck {
         }
     }
 
-    /** For each node the slots that it owns by some view. */
+    /** The slots that each node owns by some view. */
     private static final class SlotOwners {
         private final Map<NodeId, SlotSet> owned = new HashMap<>();
 

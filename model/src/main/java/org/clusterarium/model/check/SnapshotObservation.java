@@ -24,7 +24,10 @@ public final class SnapshotObservation {
         return of(snapshot, !snapshot.topology().has(Capability.BUS));
     }
 
-    /** The same for a snapshot of a recording. The history and logs keep one picture of a cluster; without a view, no check would find anything in it. */
+    /**
+     * The observation of a snapshot of a recording; empty if no node answers. The history and logs keep one picture of a cluster; without a view, no check
+     * would find anything in it.
+     */
     public static Optional<ClusterObservation> ofRecorded(DeploymentSnapshot snapshot) {
         return of(snapshot, true);
     }
@@ -46,7 +49,7 @@ public final class SnapshotObservation {
     }
 
     /**
-     * The same with what was learned by a closer look before: the configuration, and figures that are not read all the time.
+     * The observation of a snapshot, with what an earlier survey has added: the configuration, and figures that are not polled.
      *
      * @param closer the latest close look; empty before the first
      */

@@ -90,7 +90,7 @@ public final class ReplyText {
         return '"' + PlainText.json(escaped(text)) + '"';
     }
 
-    /** Of CLUSTER SLOTS and CLUSTER SHARDS: whether this is in the place of an address, and none that may be shown. */
+    /** Whether an item of CLUSTER SLOTS or CLUSTER SHARDS is in the place of an address, and none that may be shown. */
     private static boolean isHidden(List<NodeReply> items, int at) {
         boolean isHost = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Whole
                 || at > 0

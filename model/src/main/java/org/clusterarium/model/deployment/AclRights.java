@@ -37,7 +37,7 @@ public final class AclRights {
 
     private static final String NODE = "0000000000000000000000000000000000000000";
 
-    /** For ACL DRYRUN, which carries nothing out: the arguments only have to be as many as the server expects. */
+    /** A command for each right, for ACL DRYRUN. That carries nothing out, so the arguments only have to be as many as the server expects. */
     private static final Map<String, String> ASKED = byRight(
             "asking",
             "client kill type normal",
@@ -101,8 +101,8 @@ public final class AclRights {
             "watch ~");
 
     /**
-     * For servers that do not tell: these only read, or are refused after the ACL has let them pass, because there is no such key, node or slot, no server
-     * listens at port 1, port 0 is none, and {@code value} is no dump, port, parameter or option.
+     * A harmless command for each right, for servers without ACL DRYRUN. Each only reads, or is refused after the ACL has let it pass: there is no such key,
+     * node or slot, no server listens at port 1, port 0 is none, and {@code value} is no dump, port, parameter or option.
      */
     private static final Map<String, String> SENT = byRight(
             "cluster addslotsrange 16384 16384",
@@ -157,7 +157,7 @@ public final class AclRights {
     }
 
     /**
-     * The same question for users who may run scripts, but not ACL DRYRUN. The answer is 1 or 0, or an error if there is no such command
+     * Asks for a right by a script, for users who may run scripts, but not ACL DRYRUN. The answer is 1 or 0, or an error if there is no such command
      * ({@code script_lua.c}, luaRedisAclCheckCmdPermissionsCommand, since 7.0).
      */
     public static NodeCommand script(String right) {

@@ -25,7 +25,7 @@ public interface ClusterGateway extends AutoCloseable {
      */
     CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command);
 
-    /** The same for threads that may wait: blocks until there is an answer. */
+    /** Sends a command, and blocks until there is an answer. */
     default NodeReply ask(NodeAddress node, NodeCommand command) {
         return send(node, command).toCompletableFuture().join();
     }
@@ -45,7 +45,7 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
-     * The same in a database other than the first. Connections are shared, so SELECT, the commands and SELECT 0 leave in one piece.
+     * Sends commands to a database other than the first. Connections are shared, so SELECT, the commands and SELECT 0 leave in one piece.
      *
      * @return the replies to the commands; if the database cannot be chosen, each of them is the reason
      */
@@ -164,7 +164,7 @@ public interface ClusterGateway extends AutoCloseable {
      * @param ended how often that was over
      */
     record OwnCommands(long answered, long begun, long ended) {
-        /** Of a gateway that does not count. */
+        /** The count of a gateway that does not count. */
         public static final OwnCommands NONE = new OwnCommands(0, 0, 0);
 
         /** How many commands came between two moments; {@link Double#NaN} if keys moved meanwhile. */

@@ -33,7 +33,7 @@ public record ConnectionSettings(
         List<NodeAddress> lastKnown,
         Allowance allowance,
         Listing listing) {
-    /** Of {@link #lastKnown} no more are remembered. */
+    /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
 
     public ConnectionSettings {
@@ -190,7 +190,7 @@ public record ConnectionSettings(
             return new Allowance(fewer, workUntilMicros);
         }
 
-        /** The same with kinds that are accepted for once, without a reason. */
+        /** Returns a copy that also accepts these kinds of findings for once, without a reason. */
         public Allowance with(Set<String> kinds) {
             SortedMap<String, String> more = new TreeMap<>(risks);
             kinds.forEach(kind -> more.putIfAbsent(kind, ""));
@@ -216,7 +216,7 @@ public record ConnectionSettings(
     public record Listing(String group, boolean connects, HistorySource history) {
         public static final Listing USUAL = new Listing("", true, HistorySource.LOCAL);
 
-        /** The same after the user has closed the connection. */
+        /** Returns the listing after the user has closed the connection. */
         public Listing closed() {
             return new Listing(group, false, history);
         }

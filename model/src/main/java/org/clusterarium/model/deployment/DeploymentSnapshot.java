@@ -106,17 +106,17 @@ public record DeploymentSnapshot(
         return node.has(NodeFlag.FAIL) && answers(node.id()) && own != null && !own.hasMajority();
     }
 
-    /** The same with the bus connections that nodes told. */
+    /** Returns a copy with the bus connections that the nodes have reported. */
     public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> told) {
         return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, told, sentinels);
     }
 
-    /** The same with another picture of the nodes. */
+    /** Returns a copy with another topology. */
     public DeploymentSnapshot with(ClusterTopology other) {
         return new DeploymentSnapshot(timeMicros, other, hosts, nodes, health, probe, views, links, sentinels);
     }
 
-    /** The same with what Sentinels say. Hosts on which nothing but a Sentinel runs are added, and a host lives while its Sentinel answers. */
+    /** Returns a copy with the reports of the Sentinels. Hosts on which nothing but a Sentinel runs are added, and a host lives while its Sentinel answers. */
     public DeploymentSnapshot with(SentinelReports reports) {
         List<HostStatus> all = new ArrayList<>(hosts);
         for (SentinelReport one : reports.all()) {

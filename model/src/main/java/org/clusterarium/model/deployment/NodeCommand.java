@@ -38,7 +38,7 @@ public final class NodeCommand {
 
     private static final byte[] END = {'\r', '\n'};
     private static final int TEN = 10;
-    /** Of the largest int. */
+    /** The digits of the largest int. */
     private static final int DIGITS = 10;
 
     private final List<byte[]> arguments;
@@ -88,7 +88,7 @@ public final class NodeCommand {
     }
 
     /**
-     * For arguments that are not text, such as binary keys.
+     * Makes a command whose arguments are not text, such as binary keys.
      *
      * @param arguments the name first
      * @throws IllegalArgumentException if the name is missing or empty

@@ -126,7 +126,7 @@ public sealed interface NodeReply {
         return "";
     }
 
-    /** The same for a name or a value, which cannot forge a line. */
+    /** The text as one printable line, so that a name or a value cannot forge a line; empty for a reply of another kind. */
     default Optional<String> name() {
         return text().map(PlainText::line);
     }

@@ -41,7 +41,7 @@ public record NodeStatus(
         obstacles = Set.copyOf(obstacles);
     }
 
-    /** Of a node that refuses no writes. */
+    /** The status of a node that refuses no writes. */
     public NodeStatus(
             NodeId id,
             ProcessState process,
@@ -76,7 +76,7 @@ public record NodeStatus(
         return asOfMicros > 0;
     }
 
-    /** The same without what changes from one poll to the next while nothing happens. */
+    /** Returns a copy without what changes from one poll to the next while nothing happens. */
     public NodeStatus withoutFigures() {
         return new NodeStatus(
                 id, process, reachable, 0, 0, 0, 0, 0, OptionalLong.empty(), masterLinkUp, version, copying, obstacles);

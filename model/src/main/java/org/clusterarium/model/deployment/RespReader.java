@@ -231,7 +231,7 @@ public final class RespReader {
 
     /** How long a reply can be at most, if the other side is a server and means well. */
     public enum ReplyBound {
-        /** For a question about the server: CLUSTER SLOTS has 6 MB where each slot has another master than its neighbours. */
+        /** The bound for a question about the server: CLUSTER SLOTS has 6 MB where each slot has another master than its neighbours. */
         QUESTION(16, 1, 256 << 10),
         /** For what may hold keys and values: servers take values of 512 MiB (proto-max-bulk-len). */
         DATA(640, 16, 16 << 10),
@@ -249,7 +249,7 @@ public final class RespReader {
             this.bytesPerSecond = bytesPerSecond;
         }
 
-        /** Of the whole reply. */
+        /** The most bytes of the whole reply. */
         public long bytes() {
             return (long) mebibytes << 20;
         }

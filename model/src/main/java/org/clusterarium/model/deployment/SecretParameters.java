@@ -32,7 +32,7 @@ public final class SecretParameters {
         return in(words.size(), words::get, SecretParameters::isSecret);
     }
 
-    /** The same words that servers leave out of SLOWLOG and MONITOR (redactClientCommandArgument, networking.c). Reads only the words that it needs. */
+    /** The positions of the words that servers leave out of SLOWLOG and MONITOR (redactClientCommandArgument, networking.c). Reads only the words that it needs. */
     public static BitSet in(int count, IntFunction<String> words, Predicate<String> isSecretParameter) {
         BitSet secret = new BitSet();
         switch (word(count, words, 0) + " " + word(count, words, 1)) {

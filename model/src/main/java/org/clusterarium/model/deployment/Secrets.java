@@ -26,7 +26,7 @@ public final class Secrets {
         return typed(servers, ssh, "");
     }
 
-    /** The same with the password of Sentinels. */
+    /** The passwords that a person has typed, with that of the Sentinels. */
     public static Secrets typed(String servers, String ssh, String sentinels) {
         return new Secrets(secret(servers), secret(ssh), secret(sentinels));
     }

@@ -9,7 +9,7 @@ public enum Verdict {
     SEND,
     /** It changes a server or its data: the person must agree first. */
     ASK,
-    /** The same on a read-only connection. */
+    /** It would change a server or its data, and the connection is read-only. */
     READ_ONLY,
     /** It could drop all data, end the server, or keep it from its clients for long. */
     DANGEROUS,

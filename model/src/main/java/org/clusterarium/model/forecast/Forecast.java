@@ -22,7 +22,7 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
         return runs.size() >= wanted;
     }
 
-    /** For how long the shard that was worst off took no writes, in microseconds. */
+    /** How long the shard that was worst off took no writes, in microseconds. */
     public Spread outage() {
         return Spread.of(outages());
     }
@@ -36,7 +36,7 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
         return (int) runs.stream().filter(run -> !run.isRecovered()).count();
     }
 
-    /** The same for each shard that was ever interrupted, by the address of its master before the blow. */
+    /** How long each interrupted shard took no writes, in microseconds, by the address of its master before the fault. */
     public Map<String, Spread> shards() {
         Map<String, LongStream.Builder> values = new TreeMap<>();
         for (ForecastRun run : runs) {

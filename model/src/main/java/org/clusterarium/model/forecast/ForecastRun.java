@@ -32,7 +32,7 @@ public record ForecastRun(
         outages = List.copyOf(outages);
     }
 
-    /** For how long some shard took no writes; 0 if all always did. */
+    /** The longest time in which some shard took no writes; 0 if all always did. */
     public long longestMicros() {
         return outages.stream().mapToLong(Outage::micros).max().orElse(0);
     }

@@ -31,7 +31,7 @@ public record DeploymentStatus(
     /** Two processes that see the same incident differ by less in its start, in microseconds. */
     public static final long SAME_START_MICROS = 3_000_000;
 
-    /** Of a deployment that has no parts. */
+    /** The status of a deployment that has no parts. */
     public DeploymentStatus(
             String name,
             Standing standing,

@@ -63,7 +63,7 @@ public record Diagnosis(
         return observation.map(known -> MergedView.of(known.views())).orElse(ClusterTopology.EMPTY);
     }
 
-    /** The same without what the operation under way does, and without a repair, which would get in its way. */
+    /** Returns a copy without what the operation under way does, and without a repair, which would get in its way. */
     public Diagnosis during(OperationState operation) {
         OwnDoing doing = OwnDoing.of(operation);
         ClusterTopology merged = merged();

@@ -37,7 +37,7 @@ public record Examination(
                 Optional.of(new Repair(FixPlanner.plan(request), survey)));
     }
 
-    /** For a look that only judges: what could be repaired stays open. */
+    /** Takes a survey only for a verdict, and plans no repair. */
     public static Examination brief(ClusterSurvey survey) {
         return new Examination(survey, false, List.of(), Optional.empty());
     }

@@ -29,7 +29,7 @@ public final class MasterScope {
     private final String name;
     /** The name, and the ids of the servers. */
     private final Set<Object> own;
-    /** The same of all masters. */
+    /** The names and server ids of all masters. */
     private final Set<Object> all;
 
     private MasterScope(String name, Set<Object> own, Set<Object> all) {
@@ -59,7 +59,7 @@ public final class MasterScope {
         return name;
     }
 
-    /** The same without the servers of the other masters. */
+    /** Returns the snapshot without the servers of the other masters. */
     public DeploymentSnapshot narrow(DeploymentSnapshot now) {
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
         nodes.keySet().retainAll(own);

@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.ShardNumbering;
 public record Chart(Period period, Metric metric, List<Line> lines) {
     /** More points than this do not show more. */
     private static final int MOST_COLUMNS = 720;
-    /** Of all lines together: more take too long to draw. Each line keeps some all the same. */
+    /** The most points of all lines together: more take too long to draw. Each line keeps some all the same. */
     private static final int MOST_POINTS = 12_000;
 
     private static final int LEAST_COLUMNS = 120;
@@ -86,7 +86,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
         return micros < Period.DAY / 4 ? micros : Math.ceilDiv(micros, Period.DAY) * Period.DAY;
     }
 
-    /** The same with some of the lines. */
+    /** Returns a copy with only some of the lines. */
     public Chart only(Predicate<Line> isShown) {
         return new Chart(period, metric, lines.stream().filter(isShown).toList());
     }
@@ -96,7 +96,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
         return lines.stream().mapToLong(line -> line.series().maximum()).max().orElse(0);
     }
 
-    /** For how many microseconds of the period there are figures. */
+    /** How many microseconds of the period have figures. */
     public long recordedMicros() {
         return Series.recordedMicros(lines.stream().map(Line::series).toList(), period);
     }

@@ -25,7 +25,7 @@ public interface History {
     Map<NodeId, List<Point>> points(String deployment, Metric metric, long fromMicros, long toMicros)
             throws IOException;
 
-    /** The same for one server. */
+    /** The points of one figure of one server, in order of time. */
     List<Point> points(String deployment, NodeId node, Metric metric, long fromMicros, long toMicros)
             throws IOException;
 

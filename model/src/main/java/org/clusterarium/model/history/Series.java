@@ -106,7 +106,7 @@ public record Series(List<Stretch> stretches) {
                 .reduce(0, Math::max);
     }
 
-    /** For how many microseconds of a period at least one of the servers has points. */
+    /** How many microseconds of a period have points of at least one of the servers. */
     public static long recordedMicros(Collection<Series> servers, Period period) {
         List<Stretch> all = servers.stream()
                 .flatMap(server -> server.stretches.stream())

@@ -31,7 +31,7 @@ public record Incident(
         addresses = Map.copyOf(addresses);
     }
 
-    /** The same, ended because the program stopped watching at this moment. */
+    /** Returns a copy that ends at this moment, because the program stopped watching. */
     public Incident interrupted(long lastSeenMicros) {
         long end = Math.max(
                 lastSeenMicros, facts.isEmpty() ? startMicros : facts.getLast().timeMicros());

@@ -60,7 +60,7 @@ public record CommandStatistics(
         return numbers;
     }
 
-    /** Of a call, on average. */
+    /** The mean duration of a call, in microseconds. */
     double meanMicros() {
         return (double) micros / Math.max(1, calls);
     }

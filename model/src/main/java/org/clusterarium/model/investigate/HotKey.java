@@ -105,7 +105,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
         return new HotKey(node, name, frequency, 0, 0, UNKNOWN);
     }
 
-    /** For a server that has counted more bytes than it has sent. */
+    /** Returns a copy without network bytes, for a server that has counted more bytes than it has sent. */
     public HotKey withoutNetworkBytes() {
         return new HotKey(node, name, load, percent, 0, clients);
     }

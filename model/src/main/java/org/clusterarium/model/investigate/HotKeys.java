@@ -11,7 +11,7 @@ import org.clusterarium.model.investigate.Table.Unit;
  * @param keys those with most load first
  */
 public record HotKeys(Way way, List<HotKey> keys) {
-    /** Of each node; HOTKEYS counts 64 at most. */
+    /** How many hot keys each node is asked for; HOTKEYS counts 64 at most. */
     public static final int MOST = 20;
 
     private static final Column KEY = new Column("key", Unit.TEXT);

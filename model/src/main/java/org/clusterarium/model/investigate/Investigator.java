@@ -41,6 +41,6 @@ public interface Investigator {
     /** Finds the keys that clients use most. This needs the right to operate, and the consent of a person who knows what it costs. */
     HotKeys hotKeys(HotKeySearch search);
 
-    /** Of all questions so far. */
+    /** Which nodes have answered all questions so far, and which have not. */
     Participation participation();
 }

@@ -134,7 +134,7 @@ public final class RequestSample {
                         .merge(client, 1, Integer::sum));
     }
 
-    /** Of clients, with and without keys. */
+    /** The number of commands that clients have sent, with and without keys. */
     int commands() {
         return commands;
     }

@@ -15,7 +15,7 @@ import org.clusterarium.model.text.KeyName;
 
 /** What is asked about a key, and what the answers mean. No command reads more of a value than a server copies in a moment. */
 public final class KeyQuestions {
-    /** Of a string, in bytes. */
+    /** The most bytes of a string that are read. */
     public static final int LONGEST_TEXT = 64 << 10;
 
     private static final int SAMPLES = 100;

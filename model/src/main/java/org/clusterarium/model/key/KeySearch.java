@@ -30,7 +30,7 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
 
     /** @param facts without the number of elements; empty if they were not asked for, the server refused, or the key is gone */
     public record Found(KeyId key, NodeAddress node, Optional<KeyDetails.Facts> facts) {
-        /** Of memory; -1 if unknown. */
+        /** The memory of the key in bytes; -1 if unknown. */
         public long bytes() {
             return facts.map(KeyDetails.Facts::bytes).orElse(-1L);
         }

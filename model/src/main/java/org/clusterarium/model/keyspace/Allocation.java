@@ -25,7 +25,7 @@ final class Allocation {
         return length + (length < SHORT ? 2 : 1 + header(length));
     }
 
-    /** The same of a value, which never has the shortest header. */
+    /** The bytes of a value with its header and final zero. A value never has the shortest header. */
     static long value(long length) {
         return length + 1 + header(length);
     }

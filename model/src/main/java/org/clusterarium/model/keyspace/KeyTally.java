@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.HashSlot;
 
 /** Adds up keys in limited memory. Each thread has its own, and they are put together at the end. Not for several threads at once. */
 public final class KeyTally {
-    /** Of each type. */
+    /** How many of the largest keys of each type are kept. */
     private static final int LARGEST = 10;
 
     private static final int TYPES = KeyType.values().length;

@@ -10,7 +10,7 @@ public enum KeyType {
     STREAM,
     /** Since Redis 8.8. */
     ARRAY,
-    /** Of a module, or newer than this program. */
+    /** A type of a module, or one that is newer than this program. */
     MODULE;
 
     private static final KeyType[] ALL = values();

@@ -29,20 +29,20 @@ public enum MemoryModel {
     private static final int SORTED = 736;
 
     private static final int SORTED_9 = 580;
-    /** Of a node without its name; one of four has a second level, and so on. */
+    /** The bytes of a skip list node without its name; one of four has a second level, and so on. */
     private static final double SORTED_NODE = 53.3;
 
     private static final double HIGHER_LEVELS = 5.3;
-    /** Of a field that expires by itself. */
+    /** The extra bytes of a field that expires by itself. */
     private static final int EXPIRY = 22;
 
     private static final int EXPIRY_VALKEY = 36;
-    /** Of an entry that waits for an acknowledgement, in the lists of its group and its consumer. */
+    /** The bytes of an entry that waits for an acknowledgement, in the lists of its group and its consumer. */
     private static final int PENDING = 1035;
 
     private static final int PENDING_8_6 = 243;
     private static final int PENDING_VALKEY = 142;
-    /** For each packed part of a stream, as the server guesses the tree above them. */
+    /** The bytes for each packed part of a stream, as the server guesses the tree above them. */
     private static final int STREAM_NODE = 528;
 
     private static final int STREAM_NODE_VALKEY = 40;

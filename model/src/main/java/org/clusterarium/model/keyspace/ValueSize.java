@@ -8,7 +8,7 @@ public final class ValueSize {
     private static final int NODE = 32;
     private static final long NONE = -1;
 
-    /** Of a string. */
+    /** The length of a string in bytes. */
     long length;
 
     /** Whether the server keeps a string as a number. */
@@ -20,7 +20,7 @@ public final class ValueSize {
 
     long textMemory;
     long pairMemory;
-    /** Of nodes that hold an element of a sorted set, without higher levels. */
+    /** The memory of the nodes that hold the elements of a sorted set, without higher levels. */
     long nodeMemory;
 
     private long field = NONE;

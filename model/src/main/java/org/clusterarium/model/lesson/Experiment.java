@@ -32,7 +32,7 @@ public record Experiment(List<Step> steps) {
     public record Do(Fault fault) implements Step {}
 
     /**
-     * The same to one node.
+     * Injects a fault into one node.
      *
      * @param number of the node on its host, from 1
      */

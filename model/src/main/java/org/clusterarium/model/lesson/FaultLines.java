@@ -60,7 +60,7 @@ public final class FaultLines {
                 .write(fault);
     }
 
-    /** The same for a fault of one node, which is named by its place. */
+    /** The line of a fault of one node, which is named by its host and number. */
     public static String write(Fault.OfNode fault, String host, int number) {
         return FaultLine.of(fault.getClass()).getFirst().verb() + " " + host + " node " + number;
     }

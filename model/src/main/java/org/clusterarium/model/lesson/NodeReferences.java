@@ -37,7 +37,7 @@ public final class NodeReferences {
         return names.replaceAll(name -> Matcher.quoteReplacement(value(name, nodes, now, started)));
     }
 
-    /** The same before the line is typed. It stays as it is if it names a node that a step before will start. */
+    /** Puts the present values in place of the names, before the line is typed. It stays as it is if it names a node that a step before will start. */
     public static String preview(String line, Deployment lab, Optional<NodeAddress> started) {
         try {
             return resolve(line, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started);

@@ -50,7 +50,7 @@ public record TypedLine(List<String> words, Map<String, String> options, boolean
         return new TypedLine(words, options, false);
     }
 
-    /** The same for this program; a password stays out of the arguments. */
+    /** Translates a {@code redis-cli --cluster} line into the arguments of this program; a password stays out of them. */
     private static List<String> ofCluster(List<String> words, Map<String, String> options) {
         List<String> arguments = new ArrayList<>(List.of("cluster"));
         while (!words.isEmpty()) {

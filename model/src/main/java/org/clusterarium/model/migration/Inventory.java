@@ -57,7 +57,7 @@ public record Inventory(
     public record Clock(String server, long minAheadMillis, long maxAheadMillis) {}
 
     /**
-     * Of one master.
+     * The memory of one master.
      *
      * @param slots how many it has
      * @param dataBytes that its keys take

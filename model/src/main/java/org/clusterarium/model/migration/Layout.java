@@ -61,7 +61,7 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
         return new Layout(false, masters.size() == 1 ? masters : List.of(), servers);
     }
 
-    /** Of two masters that claim a slot, the one with the higher config epoch has it. */
+    /** The masters of a cluster. If two claim a slot, the one with the higher config epoch has it. */
     private static List<Master> ofCluster(List<NodeObservation> claiming, Map<NodeAddress, String> runIds) {
         Map<NodeObservation, ClusterNode> selves = new LinkedHashMap<>();
         claiming.forEach(answer -> answer.view().myself().ifPresent(self -> selves.put(answer, self)));

@@ -18,7 +18,7 @@ public final class MigrationException extends RuntimeException {
         this.notice = notice;
     }
 
-    /** For an error that a server has answered to a command. */
+    /** The failure for an error that a server has answered to a command. */
     public static MigrationException answered(NodeAddress server, String command, NodeReply.Failure error) {
         String place = server.hostAndPort();
         return switch (error.code()) {

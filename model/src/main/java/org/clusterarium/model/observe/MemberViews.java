@@ -72,7 +72,7 @@ public final class MemberViews {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** The same with what the nodes say of themselves, for a check. */
+    /** The views of the members together with what they say of themselves, for a check. */
     public static ClusterObservation observation(List<NodeObservation> answers) {
         Map<NodeId, NodeFacts> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();

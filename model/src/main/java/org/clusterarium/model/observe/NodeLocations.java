@@ -46,7 +46,7 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
         return found.size() < members.size();
     }
 
-    /** The same with members that were found otherwise. */
+    /** Returns a copy with members that were found otherwise. */
     public NodeLocations with(Map<NodeId, NodeAddress> foundToo) {
         Map<NodeId, NodeAddress> all = new LinkedHashMap<>(found);
         all.putAll(foundToo);

@@ -37,7 +37,7 @@ public record NodeObservation(
     /** How much older than the newest view one may be to count for what is true now: of a crowd, nodes tell theirs in turns. */
     private static final long RECENT_MICROS = 3_000_000;
 
-    /** Of a cluster's node. */
+    /** The observation of a member of a cluster. */
     public NodeObservation(
             NodeAddress address,
             long timeMicros,
@@ -48,7 +48,7 @@ public record NodeObservation(
         this(address, timeMicros, view, info, cluster, opsPerSecond, "", timeMicros, view.myself());
     }
 
-    /** Of a server outside a cluster. */
+    /** The observation of a server outside a cluster. */
     static NodeObservation ofServer(
             NodeAddress address,
             long timeMicros,
@@ -90,12 +90,12 @@ public record NodeObservation(
                 address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, newView.myself());
     }
 
-    /** The same after the node has shown, maybe later, that it lives and that nothing has changed. */
+    /** Returns a copy after the node has shown, maybe later, that it lives and that nothing has changed. */
     public NodeObservation aliveAt(long micros) {
         return micros > timeMicros ? withFigures(micros, info, opsPerSecond) : this;
     }
 
-    /** The same view with newer figures. */
+    /** Returns a copy with this view and newer figures. */
     NodeObservation withFigures(long newMicros, NodeInfo newInfo, double newOpsPerSecond) {
         return new NodeObservation(
                 address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self);

@@ -40,7 +40,8 @@ public final class ReplicationAssembler {
     }
 
     /**
-     * The same for a lab. Servers that it has removed are left out: they would count as dead. So is an empty server that it has started later and that has
+     * Gives every server of a lab the view of all of them. Servers that it has removed are left out: they would count as dead. So is an empty server that it
+     * has started later and that has
      * joined nothing yet: it would count as a second master.
      */
     public List<NodeObservation> look(List<NodeObservation> answers, List<NodeAddress> removed) {

@@ -30,7 +30,7 @@ public record Surroundings(
         sentinels = List.copyOf(sentinels);
     }
 
-    /** Of a lab with these servers and Sentinels. */
+    /** The surroundings of a lab with these servers and Sentinels. */
     public static Surroundings ofLab(
             List<Host> hosts, List<LabNode> servers, List<LabNode> sentinels, boolean isNamed, ProbeReport probe) {
         Map<NodeId, LabNode> byId = new LinkedHashMap<>();

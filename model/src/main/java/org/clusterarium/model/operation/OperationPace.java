@@ -12,7 +12,7 @@ import java.util.Comparator;
 public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     public static final OperationPace FULL = new OperationPace(0);
 
-    /** For labs: a third of the slots of one of three masters moves in ten seconds. */
+    /** The pace of labs: a third of the slots of one of three masters moves in ten seconds. */
     public static final OperationPace CLASSROOM = new OperationPace(0, 180);
 
     /** So often the slot map changes while slots are limited. */

@@ -33,7 +33,7 @@ public interface Operations {
      */
     CompletionStage<ClusterSurvey> survey(Set<Measure> measures);
 
-    /** The same for a user who waits for it. */
+    /** Surveys all nodes, and reports its progress to a user who waits for it. */
     default CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
         return survey(measures);
     }

@@ -81,7 +81,7 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
             return verdict == Verdict.TO_DO || verdict == Verdict.TO_COMPLETE;
         }
 
-        /** The same advice for the cluster as it will be when the step's turn comes. */
+        /** Returns the advice for the cluster as it will be when the step's turn comes. */
         StepAdvice revised(StepRevision revision) {
             Verdict revised = revision.obstacle().isPresent()
                     ? Verdict.BLOCKED

@@ -88,7 +88,7 @@ public record RestartCheck(List<Noted> notes, String version) {
     }
 
     /**
-     * The same of a Sentinel, which has neither data nor the settings of a server.
+     * What is not as it should be after the restart of a Sentinel, which has neither data nor the settings of a server.
      *
      * @param before its run id when it was handed over; empty if it did not answer then
      */

@@ -83,7 +83,7 @@ public final class SlotMigration {
     private final MigrateCommand migrate;
     private final MoveOptions options;
     private Phase phase;
-    /** Of the keys that were listed. */
+    /** The database of the keys that were listed. */
     private int database;
 
     private boolean isImporting;

@@ -161,22 +161,22 @@ public final class SlotMigrationPipeline {
             boolean relayed) {
         public static final MoveOptions DEFAULT = new MoveOptions(1, false, 5, false);
 
-        /** For slots without big keys. */
+        /** The options for slots without big keys. */
         public MoveOptions(int databases, boolean replace, int attempts, boolean ownCopies) {
             this(databases, replace, attempts, ownCopies, BigKeys.NONE, false, false);
         }
 
-        /** For slots with these. */
+        /** Returns a copy for slots with these big keys. */
         public MoveOptions withBigKeys(BigKeys known) {
             return new MoveOptions(databases, replace, attempts, ownCopies, known, relay, relayed);
         }
 
-        /** For going on with an operation that opened the slots itself. */
+        /** Returns a copy that knows whether the copies in open slots are those of this operation. */
         public MoveOptions withOwnCopies(boolean own) {
             return new MoveOptions(databases, replace, attempts, own, bigKeys, relay, relayed);
         }
 
-        /** For servers with so many databases. */
+        /** Returns a copy for servers with so many databases. */
         public MoveOptions withDatabases(int number) {
             return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, relay, relayed);
         }

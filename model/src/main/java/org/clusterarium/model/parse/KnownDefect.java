@@ -62,7 +62,7 @@ public enum KnownDefect {
      */
     TARGET_EMPTIED(Product.VALKEY, 9, 0),
     /**
-     * Of a transaction with a script in it, CLUSTER MIGRATESLOTS brings what the script did, and not the writes after it.
+     * If a transaction has a script in it, CLUSTER MIGRATESLOTS brings what the script did, and not the writes after it.
      * Workaround: keys are moved by SETSLOT and MIGRATE if the source or the target has run both scripts and transactions.
      * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-tears-transactions-apart.sh.
      */

@@ -87,7 +87,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         private static final int OF_REDIS_5 = 9;
         private static final int DUMP_FOOTER_BYTES = 10;
 
-        /** Of a server; empty for versions that are not in this table. Prefer {@link #ofDump} where the server can be asked. */
+        /** The RDB versions of a server; empty for versions that are not in this table. Prefer {@link #ofDump} where the server can be asked. */
         public static Optional<RdbVersions> of(ReportedVersion server) {
             return switch (server.product()) {
                 case REDIS -> ofRedis(server).map(version -> new RdbVersions(version, version, version));
@@ -116,7 +116,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         /**
-         * Of the server that has answered DUMP or FUNCTION DUMP with this payload: its last ten bytes are the version and a checksum.
+         * The RDB versions of the server that has answered DUMP or FUNCTION DUMP with this payload: its last ten bytes are the version and a checksum.
          *
          * @return empty if it is too short
          */

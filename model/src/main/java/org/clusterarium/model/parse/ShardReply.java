@@ -25,7 +25,7 @@ public record ShardReply(SlotSet slots, List<Member> members) {
         members = List.copyOf(members);
     }
 
-    /** The same facts as CLUSTER NODES would tell them, without epochs and open slots. */
+    /** The topology as CLUSTER NODES would tell it, without epochs and open slots. */
     public static ClusterTopology topology(List<ShardReply> shards) {
         List<ClusterNode> nodes = new ArrayList<>();
         for (ShardReply shard : shards) {

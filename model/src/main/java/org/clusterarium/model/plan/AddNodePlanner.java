@@ -68,7 +68,10 @@ public final class AddNodePlanner {
         return new Plan(join.kind(), join.madeFor(), join.nodes(), steps);
     }
 
-    /** The same for several servers, before a repair. All are emptied first: while others wait for agreement, they would let a server join with its keys. */
+    /**
+     * Plans that several returning servers become replicas again, before a repair. All are emptied first: while others wait for agreement, they would let a
+     * server join with its keys.
+     */
     public static Plan asReplicasAgain(ClusterPicture picture, List<EmptyNode> returning, Plan repair) {
         Plan all = repair;
         ClusterPicture grown = picture;

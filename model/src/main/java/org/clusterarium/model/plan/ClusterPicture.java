@@ -50,12 +50,12 @@ public record ClusterPicture(
         return new ClusterPicture(other, hosts, facts, figures, watching);
     }
 
-    /** The same with what slots hold. */
+    /** Returns a copy with what the slots hold. */
     public ClusterPicture with(SlotFigures measured) {
         return new ClusterPicture(topology, hosts, facts, measured, watching);
     }
 
-    /** The same with the Sentinels that watch. */
+    /** Returns a copy with the Sentinels that watch. */
     public ClusterPicture with(Watching sentinels) {
         return new ClusterPicture(topology, hosts, facts, figures, sentinels);
     }

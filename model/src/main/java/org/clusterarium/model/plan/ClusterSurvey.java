@@ -52,7 +52,7 @@ public record ClusterSurvey(
         return new ClusterSurvey(timeMicros, observation, picture, holdings, troubles, facts);
     }
 
-    /** The same with the Sentinels that watch the masters. */
+    /** Returns a copy with the Sentinels that watch the masters. */
     public ClusterSurvey with(SentinelReports sentinels) {
         Map<NodeId, Integer> priorities = new TreeMap<>();
         observation.configuration().forEach((node, settings) -> {
@@ -80,7 +80,7 @@ public record ClusterSurvey(
         }
 
         /**
-         * The same with nodes that did not tell all.
+         * Makes holdings of which some nodes did not tell all.
          *
          * @param silent masters that may hold unknown keys
          */
@@ -126,7 +126,7 @@ public record ClusterSurvey(
 
     /** Follows a close look while it is taken. Safe to call from any thread. */
     public interface SurveyProgress {
-        /** For a look that no user waits for. */
+        /** Reports nothing, for a survey that no user waits for. */
         SurveyProgress NONE = new SurveyProgress() {
             @Override
             public void reached(Counts counts) {}

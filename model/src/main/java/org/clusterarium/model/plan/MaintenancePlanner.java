@@ -43,7 +43,7 @@ public final class MaintenancePlanner {
         return planner.end(failBack);
     }
 
-    /** For servers that may come back with any version, the same on all. */
+    /** Plans maintenance host by host, for servers that may come back with any version, the same on all. */
     public static Plan plan(ClusterPicture picture, List<String> hosts, boolean failBack) {
         return plan(picture, hosts, failBack, "");
     }
@@ -54,7 +54,8 @@ public final class MaintenancePlanner {
     }
 
     /**
-     * The same for one node after the other, e.g. to give each another version: first all replicas, then each master after one of them has taken over. So no server
+     * Plans maintenance for one node after the other, e.g. to give each another version: first all replicas, then each master after one of them has taken over.
+     * So no server
      * has to copy the data of a newer one, which it may not be able to read. The Sentinels of these hosts come last. Servers that run the wanted version already
      * are left out, so that an upgrade that was stopped can go on.
      *

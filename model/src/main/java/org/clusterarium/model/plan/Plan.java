@@ -53,7 +53,7 @@ public record Plan(
     }
 
     /**
-     * The same plan with these nodes as {@link #unreached}.
+     * Returns a copy with these nodes as {@link #unreached}.
      *
      * @throws RefusedException if only these nodes are left to change
      */
@@ -77,13 +77,13 @@ public record Plan(
                 unreached);
     }
 
-    /** The same plan, in which changes of options leave the configuration files as they are. */
+    /** Returns a copy in which changes of options leave the configuration files as they are. */
     public Plan withoutRewrite() {
         return withSettings(set ->
                 new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false, set.isTrial()));
     }
 
-    /** The same plan for a value whose harm the user must accept beforehand. A trial would only undo it. */
+    /** Returns a copy without the trial, for a value whose harm the user must accept beforehand. A trial would only undo it. */
     public Plan withoutTrial() {
         return withSettings(set ->
                 new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), set.rewrite(), false));
@@ -239,7 +239,7 @@ public record Plan(
             return builder;
         }
 
-        /** For nodes that are in no cluster yet. */
+        /** Begins a plan for nodes that are in no cluster yet. */
         static PlanBuilder ofEmpty(PlanKind kind, List<EmptyNode> newcomers) {
             PlanBuilder builder = new PlanBuilder(
                     kind,

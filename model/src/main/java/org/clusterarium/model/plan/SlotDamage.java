@@ -31,7 +31,7 @@ final class SlotDamage {
     final SlotHoldings holdings;
     private final List<NodeView> views;
     private final Map<NodeId, NodeFacts> facts;
-    /** Of claimants that were asked about: thousands of slots may be claimed twice. */
+    /** The slots that others ascribe to each claimant, computed once: thousands of slots may be claimed twice. */
     private final Map<NodeId, SlotSet> believed = new TreeMap<>();
 
     private final Map<Integer, Map<NodeId, NodeId>> migrating = new TreeMap<>();

@@ -49,7 +49,7 @@ final class SlotRepair {
         this.slot = slot;
     }
 
-    /** For a slot that exactly one node claims. */
+    /** The repair of a slot that exactly one node claims. */
     static List<Action> ofOwned(SlotDamage damage, int slot, NodeId owner) {
         SlotRepair repair = new SlotRepair(damage, slot);
         NodeId last = repair.settleOwned(owner);
@@ -57,13 +57,13 @@ final class SlotRepair {
         return repair.actions;
     }
 
-    /** For a slot whose only owner is not believed by all: it takes a later epoch. */
+    /** The repair of a slot whose only owner is not believed by all: it takes a later epoch. */
     static List<Action> ofDisbelieved(NodeId owner) {
         return List.of(new Action(Kind.CLAIM, owner, owner));
     }
 
     /**
-     * For a slot that several nodes claim. A node that no other takes for the owner has come back with old data, and does not get it. Of the others
+     * The repair of a slot that several nodes claim. A node that no other takes for the owner has come back with old data, and does not get it. Of the others
      * the one with the most keys keeps it, with equal keys the one with the latest epoch.
      */
     static List<Action> ofClaimedTwice(SlotDamage damage, int slot, List<NodeId> claimants) {
@@ -86,7 +86,7 @@ final class SlotRepair {
         return repair.actions;
     }
 
-    /** For an unclaimed slot with keys: the node with most of them takes it; empty if there are no keys. */
+    /** The repair of an unclaimed slot with keys: the node with most of them takes it; empty if there are no keys. */
     static Optional<List<Action>> ofLost(SlotDamage damage, int slot) {
         SlotRepair repair = new SlotRepair(damage, slot);
         return damage.masters.keySet().stream()
@@ -97,7 +97,7 @@ final class SlotRepair {
                 .map(holder -> ofLost(damage, slot, holder));
     }
 
-    /** For an unclaimed slot, with the owner to be. */
+    /** The repair that gives an unclaimed slot to this owner. */
     static List<Action> ofLost(SlotDamage damage, int slot, NodeId owner) {
         SlotRepair repair = new SlotRepair(damage, slot);
         repair.actions.add(new Action(Kind.CLAIM, owner, owner));

@@ -24,7 +24,7 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
                 new SlotFigures(figures.keys().or(known::keys), figures.bytes().or(known::bytes), known.traffic()));
     }
 
-    /** The same with risks only, for a plan whose slots were not measured. */
+    /** Contents with risks only, for a plan whose slots were not measured. */
     public static MoveContents ofRisks(List<Risk> risks) {
         return new MoveContents(SlotFigures.UNKNOWN, risks);
     }

@@ -19,7 +19,7 @@ public record MoveRates(
         boolean isMeasured) {
     public static final MoveRates DEFAULT = new MoveRates(60_000, 100e6, 0.2, Double.POSITIVE_INFINITY, false);
 
-    /** Of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
+    /** The rates of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
     private static final MoveRates LAB = new MoveRates(60_000, 100e6, 3, Double.POSITIVE_INFINITY, false);
 
     /**
@@ -32,7 +32,7 @@ public record MoveRates(
 
     private static final int LEAST_SLOTS = 100;
     private static final long LEAST_MILLIS = 500;
-    /** Of every operation: asking before it, and waiting until all agree after it. */
+    /** The fixed time of every operation: asking before it, and waiting until all agree after it. */
     private static final long BEGINNING_AND_END_MILLIS = 300;
 
     private static final double MOST_FACTOR = 50;
@@ -56,7 +56,7 @@ public record MoveRates(
     }
 
     /**
-     * The same after a move was seen on these servers: faster or slower by as much as it was.
+     * Returns the rates after a move was seen on these servers: faster or slower by as much as it was.
      *
      * @param keys that it carried
      * @param millis that it took; what is too short to tell changes nothing
@@ -71,7 +71,7 @@ public record MoveRates(
                 keysPerSecond / factor, bytesPerSecond / factor, millisPerSlot * factor, allKeysPerSecond, true);
     }
 
-    /** The same where a person permits no more keys per second, of all moves together. */
+    /** Returns the rates if a person permits no more keys per second, of all moves together. */
     public MoveRates limitedTo(long mostKeysPerSecond) {
         return new MoveRates(keysPerSecond, bytesPerSecond, millisPerSlot, mostKeysPerSecond, isMeasured);
     }
@@ -99,7 +99,7 @@ public record MoveRates(
             return leastMillis < mostMillis;
         }
 
-        /** The same if it takes at least so long. */
+        /** Returns a copy that takes at least so long. */
         public Estimate atLeast(long millis) {
             return new Estimate(Math.max(leastMillis, millis), Math.max(mostMillis, millis));
         }

@@ -67,7 +67,7 @@ public record PlanPreview(
         return MoveRates.estimate(millis, isMeasured || moves.isEmpty());
     }
 
-    /** The same where every key travels at the pace of these rates. */
+    /** Previews a plan in which every key travels at these rates. */
     public static PlanPreview of(Plan plan, ClusterPicture picture, MoveRates rates) {
         return of(plan, picture, rates, SlotSet.EMPTY);
     }
@@ -121,7 +121,7 @@ public record PlanPreview(
     }
 
     /**
-     * The same with what a look at the keys themselves has found.
+     * Returns a copy with what a measurement of the keys has found.
      *
      * @param contents may name big keys: of their slots it is known then why they are heavy
      */

@@ -15,12 +15,12 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** For a name, or anything else that must stay in its line. */
+    /** Escapes a name, or anything else that must stay in its line. */
     public static String line(String text) {
         return escaped(text, false, "\\x%02x");
     }
 
-    /** For texts of several lines; a line cannot be written over. */
+    /** Escapes a text of several lines, so that no line can be written over. */
     public static String lines(String text) {
         String shown = escaped(text, true, "\\x%02x");
         // each line of INFO ends with both, and a pattern would be slow
@@ -32,12 +32,12 @@ public final class PlainText {
         return shown;
     }
 
-    /** For what leaves a program whose own texts rewrite a line. */
+    /** Escapes the output of a program whose own texts rewrite a line. */
     public static String printed(String text) {
         return escaped(text, true, "\\x%02x");
     }
 
-    /** The same within JSON, whose readers get the exact text back. */
+    /** Escapes unprintable characters within JSON, whose readers get the exact text back. */
     public static String json(String text) {
         return escaped(text, true, "\\u%04x");
     }
@@ -75,7 +75,7 @@ public final class PlainText {
         return BLANKS.indexOf(character) < 0 && isSeen(codePoint(text, at));
     }
 
-    /** Of both halves of a character beyond the first 65,536. */
+    /** The code point at a position, also at the second half of a surrogate pair. */
     private static int codePoint(String text, int at) {
         boolean isSecond =
                 Character.isLowSurrogate(text.charAt(at)) && at > 0 && Character.isHighSurrogate(text.charAt(at - 1));

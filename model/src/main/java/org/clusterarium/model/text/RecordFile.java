@@ -48,7 +48,7 @@ public final class RecordFile<T> {
         return read(source, limits);
     }
 
-    /** The same within other limits. */
+    /** Reads a record within other limits than the default ones. */
     public T read(Reader source, TextLimits others) throws IOException {
         LineReader lines = new LineReader(name, source, others);
         T record = begin(lines);
@@ -72,7 +72,7 @@ public final class RecordFile<T> {
         return type.cast(form.readNamed(lines));
     }
 
-    /** For a text that goes on. */
+    /** Returns a reader of lines, for a text that goes on after the record. */
     public LineReader reader(Reader source) {
         return new LineReader(name, source, limits);
     }

@@ -43,7 +43,7 @@ public final class Records {
         }
     }
 
-    /** The same record with another first component. */
+    /** Returns a copy of a record with another first component. */
     @SuppressWarnings("unchecked")
     public static <R> R withFirst(R record, Object first) {
         List<Object> parts = new ArrayList<>(parts(record));

@@ -46,7 +46,7 @@ public final class ShellText {
         return "\"${" + variable + ":?}\"";
     }
 
-    /** For characters that cannot be seen. */
+    /** Quotes a word that has characters which cannot be seen. */
     private static String escaped(String word) {
         StringBuilder text = new StringBuilder("$'");
         for (byte b : word.getBytes(StandardCharsets.UTF_8)) {

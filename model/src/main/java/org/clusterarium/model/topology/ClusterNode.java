@@ -61,27 +61,27 @@ public record ClusterNode(
         return has(NodeFlag.REPLICA);
     }
 
-    /** The same node with other slots. */
+    /** Returns a copy with other slots. */
     public ClusterNode withSlots(SlotSet owned) {
         return copy(address, flags, masterId, owned, openSlots);
     }
 
-    /** The same node with other open slots. */
+    /** Returns a copy with other open slots. */
     public ClusterNode withOpenSlots(List<OpenSlot> open) {
         return copy(address, flags, masterId, slots, open);
     }
 
-    /** The same node at another address. */
+    /** Returns a copy at another address. */
     public ClusterNode at(NodeAddress other) {
         return copy(other, flags, masterId, slots, openSlots);
     }
 
-    /** The same node with other flags. */
+    /** Returns a copy with other flags. */
     public ClusterNode withFlags(Set<NodeFlag> other) {
         return copy(address, other, masterId, slots, openSlots);
     }
 
-    /** The same node with a flag set or cleared. */
+    /** Returns a copy with a flag set or cleared. */
     public ClusterNode with(NodeFlag flag, boolean isSet) {
         Set<NodeFlag> changed = EnumSet.of(flag);
         changed.addAll(flags);
@@ -89,12 +89,12 @@ public record ClusterNode(
         return has(flag) == isSet ? this : withFlags(changed);
     }
 
-    /** The same node without the times of its ping and pong, which differ in every reply. */
+    /** Returns a copy without the times of its ping and pong, which differ in every reply. */
     public ClusterNode withoutTimes() {
         return withTimes(0, 0);
     }
 
-    /** The same node with other Unix times of its ping and pong, in milliseconds. */
+    /** Returns a copy with other Unix times of its ping and pong, in milliseconds. */
     public ClusterNode withTimes(long ping, long pong) {
         return pingSentMillis == ping && pongReceivedMillis == pong
                 ? this
@@ -112,12 +112,12 @@ public record ClusterNode(
                         openSlots);
     }
 
-    /** The same node as a replica of the master, without slots. */
+    /** Returns a copy that is a replica of the master, without slots. */
     public ClusterNode asReplicaOf(NodeId master) {
         return withRole(NodeFlag.REPLICA, Optional.of(master), SlotSet.EMPTY);
     }
 
-    /** The same node as a master of the slots. */
+    /** Returns a copy that is a master of the slots. */
     public ClusterNode asMaster(SlotSet owned) {
         return withRole(NodeFlag.MASTER, Optional.empty(), owned);
     }

@@ -45,7 +45,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         return nodes.stream().filter(node -> node.has(NodeFlag.MYSELF)).findFirst();
     }
 
-    /** The same deployment with other nodes. */
+    /** Returns a topology of this shape with other nodes. */
     public ClusterTopology with(List<ClusterNode> others) {
         return new ClusterTopology(shape, others);
     }

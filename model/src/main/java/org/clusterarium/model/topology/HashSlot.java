@@ -22,7 +22,7 @@ public final class HashSlot {
         return of(key, 0, key.length);
     }
 
-    /** The same of a key that lies in a larger array. */
+    /** The slot of a key that lies in a part of a larger array. */
     public static int of(byte[] bytes, int from, int to) {
         if (mayHave('{', bytes, from, to)) {
             int open = indexOf(bytes, '{', from, to);
@@ -84,7 +84,7 @@ public final class HashSlot {
         return word;
     }
 
-    /** Of eight bytes, the first of which is the lowest. */
+    /** The CRC16 of eight bytes, the first of which is the lowest. */
     private static int crc16(long word) {
         return CRC_TABLE[(7 << 8) + ((int) word & 0xff)]
                 ^ CRC_TABLE[(6 << 8) + ((int) (word >>> 8) & 0xff)]

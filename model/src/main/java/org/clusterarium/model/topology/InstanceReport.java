@@ -26,7 +26,7 @@ public record InstanceReport(
         return flags.contains("o_down") ? DownState.ODOWN : flags.contains("s_down") ? DownState.SDOWN : DownState.UP;
     }
 
-    /** The same when it answers no more. */
+    /** Returns the report for when the instance answers no more. */
     InstanceReport down() {
         Set<String> now = new HashSet<>(flags);
         now.add("s_down");

@@ -32,7 +32,7 @@ public record MasterReport(
         sentinels = List.copyOf(sentinels);
     }
 
-    /** The same where the Sentinel knows others around it. */
+    /** Returns a copy in which the Sentinel knows other replicas and Sentinels. */
     public MasterReport knowing(List<ReplicaReport> otherReplicas, List<InstanceReport> otherSentinels) {
         return new MasterReport(
                 name,

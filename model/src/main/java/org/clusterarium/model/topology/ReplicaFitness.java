@@ -33,7 +33,7 @@ public enum ReplicaFitness {
             .thenComparing(replica -> replica.instance().id().isEmpty())
             .thenComparing(replica -> replica.instance().id().toLowerCase(Locale.ROOT));
 
-    /** Of a replica, by what the Sentinel says that knows this master. */
+    /** The fitness of a replica, by what the Sentinel says that knows this master. */
     public static ReplicaFitness of(ReplicaReport replica, MasterReport master) {
         InstanceReport instance = replica.instance();
         boolean isDown = master.instance().state() != DownState.UP;
@@ -87,7 +87,7 @@ public enum ReplicaFitness {
         /** It is as good, and its run id comes later in the alphabet. */
         RUN_ID;
 
-        /** Of two replicas that are both fit. */
+        /** Compares two replicas that are both fit. */
         public static ReplicaComparison of(ReplicaReport chosen, ReplicaReport other) {
             if (other.priority() > chosen.priority()) {
                 return PRIORITY;

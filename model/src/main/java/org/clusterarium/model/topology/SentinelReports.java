@@ -36,7 +36,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
         this(all, Map.of());
     }
 
-    /** The same with what servers would answer to orders of Sentinels. */
+    /** Returns a copy with what servers would answer to orders of Sentinels. */
     public SentinelReports with(Map<NodeId, OrderTrial> orders) {
         return new SentinelReports(all, orders);
     }
@@ -95,7 +95,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                 || one.name().equals(other.name()) && (isCorrected || isSameProcess);
     }
 
-    /** The same opinion without the votes that will not come. */
+    /** Returns the opinion without the votes that will not come. */
     Opinion voting(Opinion opinion) {
         MasterReport master = opinion.master();
         return new Opinion(
@@ -253,17 +253,17 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
             masters = List.copyOf(masters);
         }
 
-        /** Of a Sentinel that others know, and that has never answered. */
+        /** The report of a Sentinel that others know, and that has never answered. */
         public static SentinelReport silent(NodeAddress address, Optional<NodeId> id) {
             return new SentinelReport(address, id, "", false, 0, false, "", List.of());
         }
 
-        /** The same with other masters. */
+        /** Returns a copy with other masters. */
         public SentinelReport with(List<MasterReport> others) {
             return new SentinelReport(address, id, runId, answers, asOfMicros, inTilt, version, others);
         }
 
-        /** The same when it answers no more. */
+        /** Returns the report for when the Sentinel answers no more. */
         public SentinelReport fallenSilent() {
             return new SentinelReport(address, id, runId, false, asOfMicros, inTilt, version, masters);
         }

@@ -19,7 +19,7 @@ public final class SlotSet {
     private @Nullable List<SlotRange> ranges;
     /** Computed when first asked for; 0 until then. */
     private int hash;
-    /** The same. */
+    /** The number of slots. It is computed when first asked for, and 0 until then. */
     private int size;
 
     private SlotSet(BitSet bits) {

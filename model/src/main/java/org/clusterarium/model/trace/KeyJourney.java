@@ -13,7 +13,7 @@ import org.clusterarium.model.trace.TraceEvent.KeyReply;
  * @param isCutShort whether a fault came after the command. The legs would then show what is no longer so
  */
 public record KeyJourney(List<Leg> legs, boolean isCutShort) {
-    /** For each leg, and for a copy on its way to another node. */
+    /** The duration of each leg, and of a copy on its way to another node. */
     public static final long LEG_MICROS = 900_000;
 
     /** The direction of a leg. */

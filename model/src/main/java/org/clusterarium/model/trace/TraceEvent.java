@@ -39,7 +39,7 @@ public sealed interface TraceEvent {
             Evidence evidence,
             @RecordCodec.Added Optional<BusContent> content)
             implements TraceEvent {
-        /** Of a message that was not read. */
+        /** The traffic of a message whose fields were not read. */
         public BusTraffic(
                 long timeMicros,
                 BusMessageType type,

@@ -29,7 +29,7 @@ public record NewLab(
     /** The most masters and replicas that a lab or a simulation begins with. */
     public static final int MAX_NODES = 200;
 
-    /** Of a lab that is called by its shape. */
+    /** A lab that is named after its shape. */
     public NewLab(
             Kind kind,
             boolean isSimulated,
@@ -58,12 +58,12 @@ public record NewLab(
         }
     }
 
-    /** The same in virtual time. */
+    /** Returns a copy that runs in virtual time. */
     public NewLab simulated() {
         return new NewLab(kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title, port, password);
     }
 
-    /** The same with a title. */
+    /** Returns a copy with a title. */
     public NewLab called(String name) {
         return new NewLab(
                 kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, name, port, password);

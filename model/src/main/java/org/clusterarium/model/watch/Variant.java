@@ -12,17 +12,17 @@ import java.util.OptionalLong;
 public record Variant(OptionalLong timeoutMillis, int moreReplicas, boolean isSpread) {
     public static final Variant SAME = new Variant(OptionalLong.empty(), 0, false);
 
-    /** The same with another timeout. */
+    /** Returns a copy with another timeout. */
     public Variant withTimeout(long millis) {
         return new Variant(OptionalLong.of(millis), moreReplicas, isSpread);
     }
 
-    /** The same with more replicas. */
+    /** Returns a copy with more replicas. */
     public Variant withMoreReplicas(int number) {
         return new Variant(timeoutMillis, number, isSpread);
     }
 
-    /** The same with replicas on other hosts. */
+    /** Returns a copy with replicas on other hosts than their masters. */
     public Variant spread() {
         return new Variant(timeoutMillis, moreReplicas, true);
     }

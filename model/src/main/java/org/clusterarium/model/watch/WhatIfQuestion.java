@@ -35,12 +35,12 @@ public record WhatIfQuestion(
         lost = List.copyOf(lost);
     }
 
-    /** The same for a copy that differs in another way. */
+    /** Returns the question for another variant of the deployment. */
     public WhatIfQuestion with(Variant other) {
         return new WhatIfQuestion(about, moment, lost, other, isCut, isRestart, plan);
     }
 
-    /** The same about other hosts or nodes. */
+    /** Returns the question about the loss of other hosts or nodes. */
     public WhatIfQuestion losing(List<String> others) {
         return new WhatIfQuestion(about, moment, others, variant, isCut, false, Optional.empty());
     }

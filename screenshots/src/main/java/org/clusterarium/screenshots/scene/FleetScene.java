@@ -40,7 +40,7 @@ public final class FleetScene implements Scene {
     private final List<DeploymentStatus> statuses = new ArrayList<>();
     private OptionalLong playedSeed = OptionalLong.empty();
 
-    /** The same deployments, with the page of one of them: "search" has failed over, and "inventory" does not answer. */
+    /** Shows the page of one deployment of the fleet: "search" has failed over, and "inventory" does not answer. */
     public Scene page(String name) {
         return new Scene() {
             @Override

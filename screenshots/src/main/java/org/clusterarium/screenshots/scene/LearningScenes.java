@@ -25,7 +25,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 public final class LearningScenes {
     private static final String NOTHING_GOES_ON = "In a picture nothing goes on";
 
-    /** For how long writes would stop. */
+    /** Shows how long writes would stop. */
     public static final Scene FORECAST = Scenes.lab(
             Moment.HEALTHY,
             (window, lab) -> window.simulations().set(Optional.of(new OfferedForecasts(lab.scenario()))),
@@ -44,7 +44,7 @@ public final class LearningScenes {
     public static final Scene EVENTS =
             Scenes.lab(Moment.HEALED, (window, lab) -> {}, hands -> hands.run("show.events"));
 
-    /** The same question as a class sees it. */
+    /** Shows the question of a lesson as a class sees it. */
     public static final Scene PRESENTATION = Scenes.lab(Moment.HEALTHY, (window, lab) -> {
         give(window, lab);
         window.present();

@@ -28,7 +28,7 @@ public final class OperationScenes {
                 window.operations().pace().set(new OperationPace(100));
             },
             hands -> hands.then("plan.apply"));
-    /** Of a master: its slots go to the others first. */
+    /** Shows the removal of a master: its slots go to the others first. */
     public static final Scene REMOVE_NODE = Scenes.lab(
             Moment.HEALTHY,
             (window, lab) ->

@@ -43,7 +43,7 @@ import org.clusterarium.simulator.workload.ProbeKeys;
  * by the nodes and the next under way. On the thread of the caller, which is the only one that may run the lab then.
  */
 final class StandingOperations implements Operations {
-    /** Of the moves, so many hundredths are carried out. */
+    /** The percentage of the moves that are carried out. */
     private static final int DONE_PERCENT = 40;
     /** Moves under way beside each other. */
     private static final int LANES = 2;

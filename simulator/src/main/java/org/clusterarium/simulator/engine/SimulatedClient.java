@@ -41,7 +41,7 @@ public final class SimulatedClient implements Endpoint {
                         .toArray(byte[][]::new));
     }
 
-    /** The same with arguments that need not be text. */
+    /** Sends a command whose arguments need not be text. The consumer gets the reply. */
     public void send(Consumer<NodeReply> whenAnswered, byte[][] arguments) {
         if (!open || connection == null) {
             whenAnswered.accept(NodeReply.Unreachable.CLOSED);

@@ -44,7 +44,7 @@ public final class Forecaster implements AutoCloseable {
     }
 
     /**
-     * The same for something else than a blow.
+     * Makes a forecaster whose runs are played by a function, such as a rolling restart.
      *
      * @param trial plays one run
      */

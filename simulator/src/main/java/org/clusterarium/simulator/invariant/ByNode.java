@@ -17,7 +17,7 @@ final class ByNode<T> {
         return node.index() < values.size() ? values.get(node.index()) : null;
     }
 
-    /** The same, made if there is nothing yet. */
+    /** The value for a node, which is made if there is none yet. */
     T get(SimulatedNode node, Supplier<T> first) {
         T value = get(node);
         if (value == null) {

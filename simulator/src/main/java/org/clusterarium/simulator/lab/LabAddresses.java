@@ -54,7 +54,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
     }
 
     /**
-     * The same hosts and nodes once more, on free ports that these addresses do not have.
+     * Returns these hosts and nodes once more, on free ports that these addresses do not have.
      *
      * @throws LabStartException if no free ports are found
      */
@@ -101,7 +101,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
                 .findFirst();
     }
 
-    /** Of a simulation, where every port is free. */
+    /** The addresses of a simulation, where every port is free. */
     public static LabAddresses simulated(LabOptions options) {
         int usual = options.sentinels() > 0 ? LabOptions.SENTINELS.basePort() : LabOptions.DEFAULT.basePort();
         return at(options, options.basePort() == 0 ? usual : options.basePort(), true);

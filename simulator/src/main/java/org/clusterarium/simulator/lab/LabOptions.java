@@ -122,12 +122,12 @@ public record LabOptions(
         return sentinels > 0 ? SentinelFiles.names(this) : List.of();
     }
 
-    /** The same lab on ports that are free. */
+    /** Returns a copy that uses ports that are free. */
     public LabOptions onFreePorts() {
         return new LabOptions(hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password);
     }
 
-    /** The same servers, empty and each for itself. */
+    /** Returns a copy whose servers are empty, and do not know each other. */
     public LabOptions apart() {
         return new LabOptions(
                 hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password);

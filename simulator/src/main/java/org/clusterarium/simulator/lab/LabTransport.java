@@ -7,7 +7,7 @@ import java.net.Socket;
 public interface LabTransport {
     LabTransport PLAIN = new LabTransport() {};
 
-    /** The same process, which listens and connects in this way. */
+    /** Returns the process set up to listen and connect by this transport. */
     default LabCore serving(LabCore core) {
         return core;
     }

@@ -43,7 +43,7 @@ public final class OperatorConnection implements Closeable {
         return call(NodeCommand.of((Object[]) command));
     }
 
-    /** The same for arguments that need not be text. */
+    /** Sends a command whose arguments need not be text, and waits for its reply. */
     public NodeReply call(NodeCommand command) throws IOException {
         socket.getOutputStream().write(command.encoded());
         NodeReply reply;

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Masters with replicas and the Sentinels that watch them: the configuration file with which each of them starts first. */
 public final class SentinelFiles {
     private static final String NAME = "mymaster";
-    /** Of all masters of a lab. */
+    /** The {@code failover-timeout} of all masters of a lab. */
     public static final long FAILOVER_TIMEOUT_MILLIS = 10_000;
 
     private final LabOptions options;
@@ -64,7 +64,7 @@ public final class SentinelFiles {
     }
 
     /**
-     * Of a server; one that has no part in the lab yet is a master without replicas.
+     * The configuration file of a server; one that has no part in the lab yet is a master without replicas.
      *
      * @param place further lines, such as where its files are
      */
@@ -74,7 +74,7 @@ public final class SentinelFiles {
                 + (master == null ? "" : "replicaof " + master.host() + " " + master.port() + "\n");
     }
 
-    /** Of a Sentinel, as {@link #server}. */
+    /** The configuration file of a Sentinel. The arguments are those of {@link #server}. */
     public String sentinel(NodeAddress address, String place) {
         StringBuilder text = new StringBuilder(common(address, place));
         MonitorSettings settings =

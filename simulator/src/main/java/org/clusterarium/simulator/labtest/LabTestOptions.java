@@ -48,18 +48,18 @@ public record LabTestOptions(
         faults = List.copyOf(faults);
     }
 
-    /** The same with a master and Sentinels. */
+    /** Returns a copy with a master and Sentinels. */
     public LabTestOptions withSentinels() {
         return new LabTestOptions(true, server, basePort, nodeTimeoutMillis, patience, startTimeout, faults);
     }
 
-    /** The same with real servers. */
+    /** Returns a copy with real servers. */
     public LabTestOptions withServer(Path program) {
         return new LabTestOptions(
                 hasSentinels, Optional.of(program), basePort, nodeTimeoutMillis, patience, startTimeout, faults);
     }
 
-    /** The same with only these faults. */
+    /** Returns a copy with only these faults. */
     public LabTestOptions withFaults(TestedFault... only) {
         return new LabTestOptions(
                 hasSentinels, server, basePort, nodeTimeoutMillis, patience, startTimeout, List.of(only));

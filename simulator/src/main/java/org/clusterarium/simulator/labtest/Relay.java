@@ -98,7 +98,7 @@ final class Relay implements AutoCloseable {
         private final Caller source;
         /** Hears only the application. */
         private final Wiretap tap;
-        /** Of the target, when the connection came. */
+        /** The state of the target when the connection came. */
         private final State found;
 
         private final AtomicBoolean hasEnded = new AtomicBoolean();

@@ -16,7 +16,7 @@ record Frame(
         Side from,
         Kind kind,
         @Nullable Object payload) implements Runnable {
-    /** Of questions and what TCP itself sends. */
+    /** The size of questions, and of what TCP itself sends. */
     private static final int SMALL = 64;
 
     enum Kind {

@@ -79,7 +79,7 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * The same for an observer, with random numbers of its own: the traffic of all others is what it would be without them.
+     * Opens a connection for an observer, with random numbers of its own: the traffic of all others is what it would be without it.
      *
      * @param chance decides how long questions and answers travel
      */

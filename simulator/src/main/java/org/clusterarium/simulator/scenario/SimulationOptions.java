@@ -46,7 +46,7 @@ public record SimulationOptions(
         }
     }
 
-    /** The same run with another seed. */
+    /** Returns a copy with another seed. */
     public SimulationOptions withSeed(long other) {
         return new SimulationOptions(nodes, replicas, other, hosts, durationSeconds, killFraction, nodeTimeoutMillis);
     }

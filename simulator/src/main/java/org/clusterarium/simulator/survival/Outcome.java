@@ -74,7 +74,7 @@ public record Outcome(
         return outages.stream().mapToLong(Span::millis).sum();
     }
 
-    /** The same in words, such as {@code 3.2 s}. */
+    /** How long the application failed in all, in words such as {@code 3.2 s}. */
     public String outageText() {
         boolean isOpen = (verdict == Verdict.STUCK || verdict == Verdict.ENDED) && !outages.isEmpty();
         return (isOpen ? "over " : "") + Explanation.seconds(outageMillis());

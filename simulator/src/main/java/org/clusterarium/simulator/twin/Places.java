@@ -32,7 +32,7 @@ final class Places {
         return next(wanted, Set.of());
     }
 
-    /** The same for a process that has a port of its own on all hosts. */
+    /** The wanted port or the next free one, for a process that has a port of its own on all hosts. */
     NodeAddress next(int wanted, Set<Integer> ofOthers) {
         int port = Math.max(1, wanted);
         while (ofOthers.contains(port) || !taken.add(port)) {

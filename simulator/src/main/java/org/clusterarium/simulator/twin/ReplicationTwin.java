@@ -165,7 +165,7 @@ public record ReplicationTwin(
     }
 
     /**
-     * The same deployment, but otherwise.
+     * Returns a copy of the deployment with the changes of a variant.
      *
      * @throws IllegalArgumentException if no server has such a timeout, or no replica can be on a better host; the message is for people
      */

@@ -40,7 +40,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         }
 
         /**
-         * The same, but otherwise.
+         * Returns a copy with the changes of a variant.
          *
          * @throws IllegalArgumentException if it cannot be changed so; the message is for people
          */
@@ -152,12 +152,12 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         return of(new Sized(options), seed);
     }
 
-    /** The same for a copy. */
+    /** A scenario on a copy of a real deployment, in which nothing happens from outside. */
     public static Scenario of(Twin twin, long seed) {
         return of(new Copied(twin), seed);
     }
 
-    /** The same for any beginning. */
+    /** A scenario on any stage, in which nothing happens from outside. */
     public static Scenario of(Stage stage, long seed) {
         return new Scenario(stage, seed, Fault.Weather.QUIET, USUAL_WRITES, List.of());
     }

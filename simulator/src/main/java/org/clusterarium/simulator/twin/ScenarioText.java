@@ -27,7 +27,7 @@ public final class ScenarioText {
         return text.toString().replace(";", "%3b");
     }
 
-    /** The same in one line, which {@link #read} takes as well. */
+    /** Writes a scenario in one line, which {@link #read} takes as well. */
     public static String line(Scenario scenario) {
         return write(scenario).strip().replace('\n', ';');
     }

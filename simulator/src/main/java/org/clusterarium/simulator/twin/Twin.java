@@ -166,7 +166,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         return told.matches("[0-9]{1,9}") ? Long.parseLong(told) : DEFAULT_TIMEOUT_MILLIS;
     }
 
-    /** The same with another setting. */
+    /** Returns a copy with another value of a setting. */
     public Twin with(String name, String value) {
         Map<String, String> changed = new LinkedHashMap<>(settings);
         changed.put(name, value);
@@ -174,7 +174,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     }
 
     /**
-     * The same cluster, but otherwise.
+     * Returns a copy of the cluster with the changes of a variant.
      *
      * @throws IllegalArgumentException if no replica can be on a better host; the message is for people
      */
@@ -202,7 +202,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         return new Twin(hosts, all, answerAs, settings);
     }
 
-    /** The same with more replicas of every master that has slots, each on the host with the fewest nodes among those that do not have the shard yet. */
+    /** Returns a copy with more replicas of every master that has slots, each on the host with the fewest nodes among those that do not have the shard yet. */
     public Twin withMoreReplicas(int number) {
         List<Member> all = new ArrayList<>(members);
         for (int i = 0; i < number; i++) {

@@ -231,7 +231,7 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /**
-     * The same for something that must happen.
+     * Lets virtual time go by until a condition holds that must come.
      *
      * @throws IllegalStateException if it did not within the virtual time
      */
@@ -268,7 +268,7 @@ public final class VirtualLab implements Deployment, Lab {
         simulation.after(micros, work);
     }
 
-    /** For questions that change nothing: the simulation does what it would do without them. */
+    /** The gateway for questions that change nothing: the simulation does what it would do without them. */
     public ClusterGateway onlooker() {
         return onlooker;
     }

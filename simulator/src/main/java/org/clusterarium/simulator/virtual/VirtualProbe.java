@@ -34,7 +34,7 @@ final class VirtualProbe {
     private static final long PATIENCE_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
     /** All answers are there by then. */
     private static final long VERIFY_TAKES = 1_000_000;
-    /** Of a large cluster so many are asked at a time, in turns. */
+    /** How many nodes of a large cluster are asked at a time, in turns. */
     private static final int ASKED_AT_ONCE = 12;
 
     private final Simulation simulation;
@@ -296,7 +296,7 @@ final class VirtualProbe {
         return failure.code().equals("MOVED") || failure.code().equals("ASK");
     }
 
-    /** Of {@code MOVED slot host:port}, and of ASK. */
+    /** The address in {@code MOVED slot host:port}, or in ASK. */
     private static NodeAddress target(String moved) {
         String address = moved.substring(moved.lastIndexOf(' ') + 1);
         int colon = address.lastIndexOf(':');

@@ -141,7 +141,7 @@ public final class VirtualRun {
     }
 
     /**
-     * The same with an observer that starts when the nodes have found each other.
+     * Forms the deployment, and starts an observer when the nodes have found each other.
      *
      * @param writtenMicros returns when the client has written for so long
      */

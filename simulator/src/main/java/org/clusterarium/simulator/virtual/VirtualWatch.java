@@ -44,7 +44,7 @@ final class VirtualWatch {
     static final long POLL_TAKES = 20_000;
 
     private static final long POLL_EVERY = 200_000;
-    /** Of so many nodes each poll costs as much as the simulation of the time between two. */
+    /** With so many nodes each poll costs as much as the simulation of the time between two. */
     private static final int MANY_NODES = 40;
 
     private static final long POLL_MANY_EVERY = 1_000_000;

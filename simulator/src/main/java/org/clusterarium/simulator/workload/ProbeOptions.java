@@ -20,12 +20,12 @@ public record ProbeOptions(
      */
     public static final ProbeOptions DEFAULT = new ProbeOptions(200, 1_000, any -> true);
 
-    /** For servers without a password. */
+    /** The options for servers without a password. */
     public ProbeOptions(int writesPerSecond, long commandTimeoutMillis, Predicate<NodeAddress> mayWriteTo) {
         this(writesPerSecond, commandTimeoutMillis, mayWriteTo, Optional.empty());
     }
 
-    /** The same, but only to some servers. */
+    /** Returns a copy that writes only to some servers. */
     public ProbeOptions onlyTo(Predicate<NodeAddress> servers, Optional<String> theirPassword) {
         return new ProbeOptions(writesPerSecond, commandTimeoutMillis, servers, theirPassword);
     }

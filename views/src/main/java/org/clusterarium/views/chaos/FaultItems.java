@@ -52,7 +52,7 @@ public final class FaultItems {
         return faults.stream().map(this::item).toList();
     }
 
-    /** Of a Sentinel, a snapshot only tells whether it answers. */
+    /** The faults that are offered for a Sentinel. A snapshot only tells whether it answers. */
     private List<Fault> ofSentinel(NodeId node) {
         return moment.snapshot().get().sentinels().all().stream()
                 .filter(one -> one.key().equals(node)

@@ -95,7 +95,7 @@ public record HostControl(
     }
 
     /**
-     * The same for a host by its name.
+     * The faults of a host that have no button of their own.
      *
      * @param lives whether something on it still runs
      */

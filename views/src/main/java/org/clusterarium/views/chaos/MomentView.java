@@ -48,7 +48,7 @@ public final class MomentView extends Label {
         setMaxWidth(Double.MAX_VALUE);
     }
 
-    /** For a headline above it: gets the first part of a sentence that must be large, and is empty otherwise. This label then has the second part only. */
+    /** The text for a headline above this label: the first part of a sentence that must be large, and empty otherwise. This label then has the second part only. */
     public ObservableValue<String> lead() {
         StringProperty made = new SimpleStringProperty("");
         lead = Optional.of(made);

@@ -44,7 +44,7 @@ public final class Narrator {
         return news(timeline, nowMicros, resting).orElseGet(() -> moments.write(timeline, nowMicros));
     }
 
-    /** The same if it is about a step or the followed key; otherwise empty. */
+    /** The large sentence if it is about a step or the followed key; otherwise empty. */
     Optional<MomentSentence> news(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
         return resting.flatMap(step -> explained(timeline, step.timeMicros()).stream()
                         .filter(line -> line.timeMicros() == step.timeMicros())

@@ -35,10 +35,10 @@ import org.clusterarium.views.words.Quantities;
 
 /** Writes a failover story in sentences. Needs no toolkit: the window, the command line and the demo tell the same story. */
 public final class StoryFormatter {
-    /** The same thing about several nodes within this time is one sentence. */
+    /** Equal steps about several nodes within this time are one sentence. */
     private static final long ONE_SENTENCE_MICROS = 100_000;
 
-    /** The same for one event of several Sentinels. */
+    /** Equal events of several Sentinels within this time are one sentence. */
     private static final long ONE_EVENT_MICROS = 1_000_000;
 
     private static final int MOST_VOTES_TOLD = 5;
@@ -65,7 +65,7 @@ public final class StoryFormatter {
         return sentences(story, NodeNames.of(snapshot), micros -> snapshot);
     }
 
-    /** The same with the names of nodes that were removed since. In a timeline from log files, only events name the Sentinels. */
+    /** The sentences of a story, with the names of nodes that were removed since. In a timeline from log files, only events name the Sentinels. */
     public List<StorySentence> sentences(Optional<FailoverStory> story, DeploymentSnapshot snapshot, Timeline past) {
         NodeNames names = NodeNames.of(snapshot);
         for (StoryStep step : story.map(FailoverStory::steps).orElse(List.of())) {
@@ -165,7 +165,7 @@ public final class StoryFormatter {
         return messages.get("writes.busy");
     }
 
-    /** Of a large election only one vote is told: the latest that the candidate has counted, or else the latest. */
+    /** Keeps one vote of a large election: the latest that the candidate has counted, or else the latest. */
     private static List<StoryStep> withoutEarlierVotes(List<StoryStep> steps) {
         Map<List<Object>, List<StoryStep>> elections = new HashMap<>();
         for (StoryStep step : steps) {

@@ -29,7 +29,7 @@ public final class LatestRequest {
         }));
     }
 
-    /** The same for a request whose failure changes nothing. */
+    /** Hands the answer over on the window's thread, unless another request has begun by then. A failure is ignored. */
     public <T> void await(CompletionStage<T> answer, Consumer<T> then) {
         await(answer, then, failure -> {});
     }

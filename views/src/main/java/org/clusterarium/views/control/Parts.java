@@ -81,14 +81,14 @@ public final class Parts {
         return button;
     }
 
-    /** The same with an id. */
+    /** Makes a button with an id. */
     public static Button button(String id, String text, Runnable action, String... styles) {
         Button button = button(text, action, styles);
         button.setId(id);
         return button;
     }
 
-    /** The same with an icon before the text. */
+    /** Makes a button with an id, and an icon before the text. */
     public static Button button(String id, String text, Node icon, Runnable action, String... styles) {
         Button button = button(id, text, action, styles);
         button.setGraphic(icon);

@@ -37,7 +37,7 @@ public record DoctorReport(
         left = List.copyOf(left);
     }
 
-    /** The same under another title. */
+    /** Returns a copy with another title. */
     DoctorReport at(String other) {
         return new DoctorReport(state, other, areas, cards, accepted, silent, left, isRepairable);
     }

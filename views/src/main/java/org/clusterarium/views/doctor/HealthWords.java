@@ -74,7 +74,7 @@ public final class HealthWords {
                 || finding instanceof SentinelFinding.MajorityLost;
     }
 
-    /** The same for the present of a deployment. Servers that refuse the login are not silent. */
+    /** Why the deployment is in its state now. Servers that refuse the login are not silent. */
     public String reason(Standing standing, NodeNames names, Optional<Deployment> present) {
         return present.filter(any -> standing.health().state() == HealthState.UNKNOWN)
                 .flatMap(Deployment::remote)

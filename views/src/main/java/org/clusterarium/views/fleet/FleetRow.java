@@ -36,7 +36,7 @@ public record FleetRow(
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
             .thenComparing(FleetRow::name);
 
-    /** The same rows, but one for each master where Sentinels watch several; the worst first. */
+    /** Returns the rows with one for each master where Sentinels watch several; the worst first. */
     static List<FleetRow> byMaster(List<FleetRow> rows) {
         return rows.stream().flatMap(FleetRow::parts).sorted(WORST_FIRST).toList();
     }
@@ -68,7 +68,7 @@ public record FleetRow(
                 .orElse(List.of());
     }
 
-    /** For how much of the last 24 hours the window or a collector has watched it, in steps of ten minutes. */
+    /** How much of the last 24 hours the window or a collector has watched it, in steps of ten minutes. */
     long watchedMicros() {
         long from = nowMicros() - Period.DAY;
         return DayLog.SLICE_MICROS

@@ -120,7 +120,7 @@ final class FleetWords {
                 : Stream.of(texts.get("rest." + state + (count == 1 ? ".one" : ".many"), quantities.count(count)));
     }
 
-    /** Of a row whose state is known. */
+    /** The key of the texts of a row whose state is known. */
     private static String key(FleetRow row) {
         HealthState state = row.state().orElseThrow();
         return state == HealthState.UNKNOWN && row.needsPassword()

@@ -11,7 +11,7 @@ import javafx.scene.text.Text;
 
 /** A formula in the window. It stands on the baseline of the text around it, and has the size of its font. */
 public final class FormulaView extends HBox {
-    /** Of a line of text: how far its middle is above the baseline. */
+    /** How far the middle of a line of text is above its baseline. */
     private static final double AXIS = 0.25;
 
     /** @param spoken for screen readers */

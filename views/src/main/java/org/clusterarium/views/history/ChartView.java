@@ -168,7 +168,7 @@ final class ChartView extends VBox {
                 + entries.stream().map(Label::getText).collect(Collectors.joining(", ")));
     }
 
-    /** Of many servers, those with the highest peaks: the legend keeps its order while the cursor moves. */
+    /** Names the lines in the legend. With many servers it names those with the highest peaks, so it keeps its order while the cursor moves. */
     private void nameLines(Chart shown, List<Label> entries) {
         List<Chart.Line> named = shown.lines().size() <= MOST_NAMED
                 ? shown.lines()

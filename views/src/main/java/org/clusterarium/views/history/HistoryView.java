@@ -40,7 +40,7 @@ public final class HistoryView extends StackPane {
         /** Shows the beginning of an incident in the timeline. */
         void open(Incident incident);
 
-        /** The same for a moment, in microseconds of Unix time. */
+        /** Shows a moment in the timeline, given in microseconds of Unix time. */
         void open(long micros);
 
         void saveReport(boolean asMarkdown);

@@ -53,7 +53,7 @@ record KeyRow(String name, long keys, long bytes, Optional<Found> found, List<Ke
         return found.flatMap(Found::facts);
     }
 
-    /** The same key, as its server describes it now. */
+    /** Returns the row of this key as its server describes it now. */
     KeyRow with(KeyDetails details) {
         Found now = new Found(details.key(), details.node(), details.facts());
         return new KeyRow(name, keys, Math.max(0, now.bytes()), Optional.of(now), children);

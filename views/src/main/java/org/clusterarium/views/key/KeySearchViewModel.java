@@ -13,7 +13,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** Looks for keys by name, and shows what is found until the user has seen enough. */
 public final class KeySearchViewModel {
-    /** Of more keys a person looks for a better pattern. */
+    /** The most keys that a search lists; with more a person looks for a better pattern. */
     static final int MOST = 1_000;
 
     private final MomentViewModel moment;
@@ -54,7 +54,7 @@ public final class KeySearchViewModel {
         return chosen;
     }
 
-    /** For another page that shows a key. All pages share the changes that can be undone. The caller disposes of it. */
+    /** Makes a view model for another page that shows a key. All pages share the changes that can be undone. The caller disposes of it. */
     public KeyDetailsViewModel newDetails() {
         return new KeyDetailsViewModel(moment, windowThread, edits);
     }

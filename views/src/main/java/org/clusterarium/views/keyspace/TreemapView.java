@@ -22,7 +22,7 @@ import org.clusterarium.views.words.KeySpaceWords;
 
 /** Prefixes as rectangles, each as large as the memory of its keys. A click or Enter goes into one, Backspace goes back, arrow keys choose. */
 final class TreemapView extends StackPane {
-    /** Of the colour that tells a prefix from its neighbours; text stays readable on it. */
+    /** The strength of the colour that tells a prefix from its neighbours; text stays readable on it. */
     private static final double TINT = 0.26;
     /** What is inside a rectangle is only drawn if it is larger, in pixels at 100 % zoom. */
     private static final double ROOM_FOR_INNER = 70;

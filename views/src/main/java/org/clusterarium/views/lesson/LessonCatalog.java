@@ -80,7 +80,7 @@ public final class LessonCatalog {
         return next == 0 || next == IDS.size() ? Optional.empty() : Optional.of(lesson(IDS.get(next), language));
     }
 
-    /** The same lesson in another language; empty for one from elsewhere. */
+    /** The lesson in another language; empty for one that is not in the catalog. */
     static Optional<Lesson> translated(Lesson given, Locale language) {
         return IDS.stream()
                 .filter(id -> lesson(id, Locale.ENGLISH).equals(given)

@@ -5,10 +5,10 @@ import java.io.IOException;
 /** Port to the folder of a lesson, from which its images are read. */
 @FunctionalInterface
 public interface LessonImages {
-    /** Of one image, and of all images of a lesson together. */
+    /** The most bytes of one image, and of all images of a lesson together. */
     int MOST_BYTES = 10 << 20;
 
-    /** Of a lesson that is no file. */
+    /** The images of a lesson that is no file: there are none. */
     LessonImages NONE = name -> {
         throw new IOException("this lesson has no folder");
     };

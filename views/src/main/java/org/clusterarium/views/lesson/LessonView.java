@@ -98,7 +98,7 @@ public final class LessonView extends VBox {
         updates = viewModel.news().subscribe(number -> show());
     }
 
-    /** For a class the page has all the room; what turns it stands beside its title. */
+    /** In a presentation the page has all the room, and the buttons that turn it stand beside its title. */
     public void setPresented(boolean presented) {
         Parts.show(lab, !presented);
         Parts.show(foot, !presented);

@@ -100,7 +100,7 @@ public final class LessonViewModel {
         return news;
     }
 
-    /** For how many seconds of the lab's time the experiment of the page has been at its step. */
+    /** How many seconds of the lab's time the experiment of the page has been at its step. */
     ReadOnlyIntegerProperty waited() {
         return waited;
     }

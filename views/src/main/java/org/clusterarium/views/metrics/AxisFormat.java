@@ -18,7 +18,7 @@ final class AxisFormat extends NumberFormat {
         this.words = words;
     }
 
-    /** For an axis of bytes whose marks are round: KiB and MiB are no powers of ten. */
+    /** Round marks for an axis of bytes: KiB and MiB are no powers of ten. */
     static TickUnitSource byteMarks() {
         TickUnits marks = new TickUnits();
         for (int power = 0; power < Long.SIZE - 1; power++) {

@@ -55,7 +55,7 @@ final class ChartTheme {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND);
     }
 
-    /** Of the line that lies above the others: those behind it are seen through its gaps where they run together. */
+    /** The stroke of the line that lies above the others: those behind it are seen through its gaps where they run together. */
     BasicStroke upperLine() {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {7, 5}, 0);
     }
@@ -88,7 +88,7 @@ final class ChartTheme {
         };
     }
 
-    /** The same font for the canvas below the chart. */
+    /** The font of the chart, for the canvas below it. */
     javafx.scene.text.Font canvasFont() {
         return javafx.scene.text.Font.font(font().getFamily(), font().getSize());
     }

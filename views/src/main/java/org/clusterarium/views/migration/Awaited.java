@@ -58,7 +58,7 @@ final class Awaited {
                 });
     }
 
-    /** For what goes on beside the user's work. Both run on the window's thread. */
+    /** Hands over the result or the failure of work that goes on beside the user's. Both run on the window's thread. */
     <T> void whenDone(CompletionStage<T> result, Consumer<T> then, Consumer<Throwable> otherwise) {
         result.whenCompleteAsync(
                 (value, failure) -> {

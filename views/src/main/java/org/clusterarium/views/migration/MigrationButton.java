@@ -12,7 +12,7 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
 
-/** For the top bar: says on every page how a migration is doing, and leads to it. Hidden if there is none. */
+/** A button in the top bar that says on every page how a migration is doing, and leads to it. Hidden if there is none. */
 public final class MigrationButton extends Button {
     private final Subscription updates;
 

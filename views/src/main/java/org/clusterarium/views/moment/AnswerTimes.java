@@ -102,7 +102,7 @@ public final class AnswerTimes {
         slow.set(Set.copyOf(remembered.keySet()));
     }
 
-    /** For how long each node that hangs has left a question open. Its earlier answers say nothing about it now. */
+    /** How long each node that hangs has left a question open. Its earlier answers say nothing about it now. */
     private Map<NodeId, Spread> unanswered() {
         long now = moment.timeMicros().get();
         Map<String, Long> open = questions()

@@ -44,7 +44,7 @@ final class NodeColumns {
     private static final double PADDING_EM = 1.7;
     /** The sign of a node beside its role. */
     private static final double GLYPH_EM = 1.6;
-    /** For the button of the menu, and for a scroll bar below it. */
+    /** The room for the button of the menu, and for a scroll bar below it. */
     private static final double MENU_EM = 1.4;
 
     /**

@@ -35,7 +35,7 @@ public final class NodeMenuItems {
         return selection.slots().get();
     }
 
-    /** For the slots that are selected; empty while none is. */
+    /** The menu items for the slots that are selected; empty while none is. */
     public List<MenuItem> ofSlots() {
         if (slots().isEmpty()) {
             return List.of();
@@ -48,7 +48,7 @@ public final class NodeMenuItems {
         return items;
     }
 
-    /** For a node, in all views. */
+    /** The menu items for a node, in all views. */
     public List<MenuItem> ofNode(NodeId id) {
         List<MenuItem> items = new ArrayList<>();
         Optional<ClusterNode> node = moment.snapshot().get().topology().node(id);

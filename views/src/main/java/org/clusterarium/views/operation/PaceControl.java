@@ -24,7 +24,7 @@ public final class PaceControl extends HBox {
     private Consumer<OperationPace> onChange = pace -> {};
     private boolean showing;
 
-    /** For other pages than those of operations. */
+    /** Makes the control for a page that has no words of operations. */
     public PaceControl(Locale language) {
         this(new OperationWords(Messages.of(PaceControl.class, "Operation", language), String::valueOf));
         Parts.style(this, PaceControl.class, "Operation.css");

@@ -50,7 +50,7 @@ public final class StagedPlanViewModel {
     /** A look at the cluster that is older is taken again, in microseconds. */
     static final long FRESH_MICROS = 60_000_000;
 
-    /** By which part of its keys a node may differ from a look at it that still counts. */
+    /** The share of its keys by which a node may differ from a survey that still counts. */
     private static final double USUAL_GROWTH = 0.1;
 
     private static final int MOST_UNDONE = 100;

@@ -24,7 +24,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
  * left. Details of what the user has chosen stand in a column at the right, which the cross or Esc closes.
  */
 public final class PageView extends VBox {
-    /** Of the width of the page, within the limits of Page.css. */
+    /** The column's share of the width of the page, within the limits of Page.css. */
     private static final double COLUMN_SHARE = 0.3;
 
     private final Messages texts;

@@ -10,7 +10,7 @@ import org.clusterarium.model.text.PlainText;
 public enum ReportFormat {
     /** One file that needs no network, with charts and the replay. */
     HTML,
-    /** For tickets and wikis: figures instead of charts, and no replay. */
+    /** A report for tickets and wikis: figures instead of charts, and no replay. */
     MARKDOWN;
 
     /** The page in the frame inherits the policy, and needs scripts. Nothing may be loaded from anywhere. */

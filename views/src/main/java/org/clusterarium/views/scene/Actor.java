@@ -70,7 +70,7 @@ public record Actor(
         return role.isTrouble() || note.isTrouble();
     }
 
-    /** For the inside of its shape: the name that a lab has given it, otherwise its port. */
+    /** The text inside its shape: the name that a lab has given it, otherwise its port. */
     String mark() {
         return name.contains(":") ? Integer.toString(address.port()) : name;
     }

@@ -83,7 +83,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
     }
 
-    /** Of the lowest boxes. Their buttons stand there, so no line may. */
+    /** The height of the footers of the lowest boxes. Their buttons stand there, so no line may. */
     double footerHeight() {
         return groups.isEmpty() ? 0 : groups.getLast().footer().height();
     }

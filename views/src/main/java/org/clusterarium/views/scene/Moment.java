@@ -93,7 +93,7 @@ public record Moment(
                 .collect(Collectors.toSet());
     }
 
-    /** Of servers that began without slots. A lab names each first master with one letter, and the name stays after a failover. */
+    /** The first masters among servers that began without slots. A lab names each first master with one letter, and the name stays after a failover. */
     private static Set<NodeId> namedFirst(DeploymentSnapshot snapshot) {
         Set<NodeId> named = new LabNames(snapshot.hosts())
                 .all().entrySet().stream()
@@ -104,7 +104,7 @@ public record Moment(
     }
 
     /**
-     * The same with what checks and operations know.
+     * Returns a copy with what checks and operations know.
      *
      * @param first replaces {@link #firstMasters}: a timeline forgets its start after a while
      * @param timeoutMillis empty to keep the one that is known

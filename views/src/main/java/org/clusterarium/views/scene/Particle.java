@@ -25,12 +25,12 @@ public record Particle(
         boolean inferred,
         Optional<NodeId> about,
         Optional<BusContent> content) {
-    /** The same farther on its way. */
+    /** Returns a copy farther on its way. */
     public Particle at(double other) {
         return new Particle(kind, from, to, sentMicros, other, death, inferred, about, content);
     }
 
-    /** The same with the node that it speaks of. */
+    /** Returns a copy with the node that it speaks of. */
     public Particle about(Optional<NodeId> node) {
         return new Particle(kind, from, to, sentMicros, progress, death, inferred, node, content);
     }

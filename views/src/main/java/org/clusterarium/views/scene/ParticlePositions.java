@@ -15,9 +15,9 @@ public final class ParticlePositions {
     /** Shortest time for which a message is drawn between its ends, in microseconds. */
     public static final long MIN_FLIGHT_MICROS = 600_000;
 
-    /** The same for a message with words to read. */
+    /** The shortest flight of a message with words to read. */
     public static final long WORDED_FLIGHT_MICROS = 900_000;
-    /** The same on a line that a fault has slowed: its true delay would be too short to see. */
+    /** The shortest flight on a line that a fault has slowed: its true delay would be too short to see. */
     public static final long SLOW_FLIGHT_MICROS = 3 * MIN_FLIGHT_MICROS;
 
     /** A lost message stops after this time, in microseconds … */
@@ -46,7 +46,7 @@ public final class ParticlePositions {
         return at(message, nowMicros, MIN_FLIGHT_MICROS);
     }
 
-    /** The same with another shortest time, less than {@link #MAX_SHOWN_MICROS}. */
+    /** The particle of a message that flies at least so long, which is less than {@link #MAX_SHOWN_MICROS}. */
     public static Optional<Particle> at(BusTraffic message, long nowMicros, long leastMicros) {
         long delay = message.evidence() == Evidence.INFERRED ? INFERRED_DELAY_MICROS : 0;
         long age = nowMicros - message.timeMicros() - delay;

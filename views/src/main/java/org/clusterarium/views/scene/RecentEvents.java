@@ -22,7 +22,7 @@ import org.clusterarium.model.trace.TraceEvent.Promoted;
 
 /** What the latest events say of each server, and a snapshot does not: who suspects it, its election, its vote, and its promotion. */
 final class RecentEvents {
-    /** For so long a node is called promoted. */
+    /** How long a node is called promoted. */
     static final long PROMOTED_MICROS = 8_000_000;
 
     private static final long VOTED_MICROS = 3_000_000;

@@ -19,12 +19,12 @@ import org.clusterarium.views.theme.Token;
 
 /** The ribbons from the ranges of the slot bar to their masters. */
 public final class Ribbons {
-    /** For so long a ribbon swings from a failed master to the promoted replica. */
+    /** How long a ribbon swings from a failed master to the promoted replica. */
     static final long SWING_MICROS = 1_200_000;
 
     /** With more ranges for each master, the slots are scattered. */
     private static final int MAX_RANGES_EACH = 3;
-    /** Of the master under the pointer. */
+    /** The most ribbons of the master under the pointer. */
     private static final int MAX_RIBBONS = 100;
 
     private static final double LANE_WIDTH = 16;

@@ -42,7 +42,7 @@ final class SceneWords {
         return names.of(node);
     }
 
-    /** For how long something has lasted; tenths of a second only at first. */
+    /** How long something has lasted; tenths of a second only at first. */
     String age(long micros) {
         return micros < Moment.LOOK_BACK_MICROS
                 ? quantities.roughSeconds(Math.max(0, micros))

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /** <i>Explain steps</i>: the moment rests at each step of a story until it can have been read. Times are microseconds. For one thread. */
 public final class StepPace {
-    /** Of wall time, for a sentence and its reason. */
+    /** The wall time for reading a sentence and its reason. */
     public static final long REST_MICROS = 5_000_000;
 
     /** A lab on real sockets does not wait. The moment hurries if it is further behind. */

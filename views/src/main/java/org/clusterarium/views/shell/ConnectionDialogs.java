@@ -125,7 +125,7 @@ final class ConnectionDialogs extends StackPane {
         withView().ifPresent(ConnectViewModel::openNew);
     }
 
-    /** For the empty servers of which a cluster is to be made. */
+    /** Opens the dialog that connects to the empty servers of a new cluster. */
     void openToCreate() {
         withView().ifPresent(ConnectViewModel::openToCreate);
     }

@@ -29,7 +29,7 @@ import org.clusterarium.views.words.Messages;
 
 /** A deployment: the chosen tab, the column at its right, and the drawer of the console over both. Only the tab Live has a headline and a timeline. */
 final class DeploymentView extends StackPane {
-    /** Of the height. */
+    /** The drawer's share of the height. */
     private static final double DRAWER_SHARE = 0.5;
 
     private final WindowViewModel window;

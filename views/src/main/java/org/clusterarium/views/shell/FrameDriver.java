@@ -20,7 +20,7 @@ final class FrameDriver {
     private int painted;
     private boolean isAsleep;
     private boolean isStopped;
-    /** Of the latest alarm; earlier ones mean nothing any more. */
+    /** The number of the latest alarm; earlier ones mean nothing any more. */
     private int alarm;
 
     /** What tells the time, and calls {@link #pulse}. */

@@ -9,7 +9,7 @@ final class FramePace {
     private static final long SECOND = 1_000_000_000;
     /** Time goes on in a window that is minimised, but its pictures are invisible. */
     private static final long UNSEEN = SECOND;
-    /** The same once nothing has happened for a while. Its title tells of what broke meanwhile. */
+    /** The pause between two frames of a minimised window in which nothing has happened for a while. Its title tells of what broke meanwhile. */
     static final long UNSEEN_CALM = 5 * SECOND;
 
     private static final long RESTING = SECOND / 4;

@@ -14,7 +14,7 @@ import org.clusterarium.views.words.Messages;
 /** Lessons that can be given: those that come with the application, and the teacher's own. There are none where no labs can be started. */
 record LessonMenu(WindowViewModel window, Messages messages) {
 
-    /** For keys and the command palette. */
+    /** The lessons as actions, for keys and the command palette. */
     List<WindowAction> actions() {
         return window.labs().get().isEmpty()
                 ? List.of()

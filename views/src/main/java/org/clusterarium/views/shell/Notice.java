@@ -11,7 +11,7 @@ public record Notice(Severity severity, String text, Optional<Step> step) {
     /** @param name on a button */
     public record Step(String name, Runnable run) {}
 
-    /** Of something that is over. */
+    /** A notice about something that is over. */
     public Notice(Severity severity, String text) {
         this(severity, text, Optional.empty());
     }

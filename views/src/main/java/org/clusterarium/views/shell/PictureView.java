@@ -36,7 +36,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The picture of a deployment. On request it has the slot map below it, another future beside it, or the tables in its place. */
 final class PictureView extends StackPane {
-    /** Of the height. */
+    /** The slot map's share of the height. */
     private static final double SLOT_MAP_SHARE = 0.42;
 
     private static final double TERSE_BELOW_EM = 72;

@@ -7,9 +7,9 @@ import javafx.util.Subscription;
 
 /** With large text on a small screen, a page keeps a size at which all its parts can be read, and scrolls. */
 final class RoomyPane extends StackPane {
-    /** Of the window. */
+    /** A window that is smaller than this counts as small. */
     private static final double SMALL_BELOW_EM = 50;
-    /** Of the page. */
+    /** The least height of the page. */
     private static final double HEIGHT_EM = 50;
 
     private static final double WIDTH_EM = 62;

@@ -23,7 +23,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
  * folded. Beside a lesson, which has the place of the column, the plan stands below the lesson.
  */
 final class SideColumn extends VBox {
-    /** Of the height: the story stays in sight while an operation runs. */
+    /** The operation's share of the height: the story stays in sight while it runs. */
     private static final double STRIP_SHARE = 0.45;
 
     /** A lower column has room for either the chaos panel or the steps of an operation; in em. */

@@ -47,7 +47,7 @@ final class WindowActions {
         void toNextEvent();
     }
 
-    /** Of more hosts a list of all faults would be a wall. */
+    /** With more hosts than this, a list of all faults would be a wall. */
     private static final int MOST_LISTED = 10;
 
     private static final long MINUTE = 60_000_000;

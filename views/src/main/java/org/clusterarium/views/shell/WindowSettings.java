@@ -32,14 +32,14 @@ public record WindowSettings(
     private static final int MIN_ZOOM_PERCENT = 100;
     private static final int MAX_ZOOM_PERCENT = 200;
 
-    /** Of a window that does not fill the screen. */
+    /** The settings of a window that does not fill the screen. */
     public WindowSettings(
             Theme theme, Locale language, boolean reduceMotion, int zoomPercent, double width, double height) {
         this(theme, language, reduceMotion, zoomPercent, width, height, false);
     }
 
     /**
-     * The same for a screen that may be smaller than the window and its frame: otherwise the title bar would lie above it.
+     * Returns a copy that fits a screen which may be smaller than the window and its frame: otherwise the title bar would lie above it.
      *
      * @param screenWidth without what the system keeps for itself, in pixels
      * @param screenHeight likewise
@@ -55,7 +55,7 @@ public record WindowSettings(
                 isMaximized);
     }
 
-    /** The same with another theme, and with or without reduced motion. */
+    /** Returns a copy with another theme, and with or without reduced motion. */
     public WindowSettings withLooks(Theme other, boolean withoutMotion) {
         return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, isMaximized);
     }

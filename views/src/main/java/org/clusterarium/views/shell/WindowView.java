@@ -298,7 +298,7 @@ public final class WindowView extends StackPane {
         }
     }
 
-    /** For code that looks for a control: the content of the window in its present language. */
+    /** The content of the window in its present language, for code that looks for a control. */
     public @Nullable Node content() {
         return content;
     }

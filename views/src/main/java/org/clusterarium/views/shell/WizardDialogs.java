@@ -137,7 +137,7 @@ final class WizardDialogs extends StackPane {
                 .toList());
     }
 
-    /** Of a cluster none can be made, and outside of one nothing can be done with slots. */
+    /** The wizards that fit the deployment: a cluster cannot be created again, and other servers have no slots. */
     private Stream<WizardKind> offered() {
         return Stream.of(WizardKind.values())
                 .filter(kind -> kind != WizardKind.CREATE || gate.obstacle(kind).isEmpty())
@@ -178,7 +178,7 @@ final class WizardDialogs extends StackPane {
         return item;
     }
 
-    /** For the palette and the keys: Delete on a selected node removes it. */
+    /** The wizards as actions for the palette and the keys: Delete on a selected node removes it. */
     List<WindowAction> actions() {
         return offered().map(this::action).toList();
     }

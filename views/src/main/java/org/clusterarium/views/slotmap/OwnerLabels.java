@@ -16,10 +16,10 @@ import org.clusterarium.views.words.Quantities;
 
 /** Names the owners of long runs on the map itself, where nothing else is marked; the legend names all. */
 final class OwnerLabels {
-    /** Of every word on the map, in pixels at 100 % zoom. */
+    /** The height of every word on the map, in pixels at 100 % zoom. */
     static final double HEIGHT = 18;
 
-    /** Of a band that has a name. */
+    /** The least height of a band that has a name. */
     private static final double LOWEST = 11;
 
     private static final double MARGIN = 10;

@@ -62,7 +62,7 @@ public final class Palette extends Region {
         return paints.get(token.ordinal()).get() instanceof Color color ? color : Color.TRANSPARENT;
     }
 
-    /** The same colour with its opacity multiplied by 0 … 1. */
+    /** The colour of a token with its opacity multiplied by 0 … 1. */
     public Color color(Token token, double opacity) {
         return color(token).deriveColor(0, 1, 1, Math.clamp(opacity, 0.0, 1.0));
     }

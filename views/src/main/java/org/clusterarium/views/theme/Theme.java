@@ -46,7 +46,7 @@ public enum Theme {
         return of(!isDark(), hasHighContrast());
     }
 
-    /** The same with high contrast, or without it. */
+    /** Returns this theme with high contrast switched on or off. */
     public Theme withOtherContrast() {
         return of(isDark(), !hasHighContrast());
     }

@@ -108,7 +108,7 @@ final class LanePainter {
                 || marks.get(index - 1).timeMicros() != marks.get(index).timeMicros();
     }
 
-    /** Of equal marks at the same time, the first speaks for all. */
+    /** The label of a mark. The first of several equal marks at the same time speaks for all. */
     private String words(List<Mark> marks, int index) {
         Mark mark = marks.get(index);
         long all = marks.stream()

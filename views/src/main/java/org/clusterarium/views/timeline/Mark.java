@@ -16,7 +16,7 @@ import org.clusterarium.model.trace.TraceEvent;
  * @param detail a number that belongs to it: epoch, votes, microseconds; 0 for none
  */
 public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId> other, long detail) {
-    /** The same event at another time. */
+    /** Returns a copy at another time. */
     Mark at(long otherMicros) {
         return new Mark(otherMicros, kind, lane, other, detail);
     }

@@ -23,7 +23,7 @@ public final class MarkWords {
         names = NodeNames.of(snapshot);
     }
 
-    /** The same, and nodes that are not there any more by the addresses that they had. */
+    /** Names nodes as in a snapshot, and nodes that are not there any more by the addresses that they had. */
     void nameNodesAsIn(DeploymentSnapshot snapshot, Map<NodeId, NodeAddress> former) {
         names = NodeNames.of(snapshot).with(former);
     }

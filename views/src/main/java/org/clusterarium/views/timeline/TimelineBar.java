@@ -72,7 +72,7 @@ public final class TimelineBar extends HBox {
                         Parts.column("timeline-moment", clock, Parts.row("timeline-since", state, live)));
     }
 
-    /** For a picture, in which nothing can be pressed. */
+    /** Hides the buttons, for a picture in which nothing can be pressed. */
     public void hideControls() {
         state.getStyleClass().add("timeline-alone");
         getChildren().setAll(phases.node(), state);

@@ -102,7 +102,7 @@ public final class TopologyView extends VBox implements FrameView {
         backdrop.resize(getWidth(), getHeight());
     }
 
-    /** For a class: without the buttons that change the view. */
+    /** In a presentation, the buttons that change the view are hidden. */
     public void setPresented(boolean presented) {
         header.showTools(!presented);
     }

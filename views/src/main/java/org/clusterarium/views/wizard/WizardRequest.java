@@ -120,7 +120,7 @@ public abstract class WizardRequest {
         watch(() -> {}, choices);
     }
 
-    /** The same for choices on which others depend: the action runs before the new plan is made. */
+    /** Makes a new plan at every change of these choices, after an action that updates the choices which depend on them. */
     protected final void watch(Runnable action, ObservableValue<?>... choices) {
         for (ObservableValue<?> choice : choices) {
             choice.addListener((observable, before, after) -> {

@@ -24,7 +24,7 @@ public final class FaultWords {
         return of(fault, NodeId::shortForm);
     }
 
-    /** The same with names for nodes. */
+    /** A fault as an order, such as "Kill host02", with these names for nodes. */
     public String of(Fault fault, Function<NodeId, String> names) {
         return text(fault, ".do", names);
     }

@@ -50,18 +50,18 @@ public final class FindingWords {
         this.allNodes = allNodes;
     }
 
-    /** The same where so many nodes answered: what is so for all of them, or what all of them say, is told without their names. */
+    /** Returns words for a survey in which so many nodes answered: what is so for all of them, or what all of them say, is told without their names. */
     public FindingWords among(int nodes) {
         return new FindingWords(texts.locale(), names, mostListed, nodes);
     }
 
-    /** For a terminal: nodes by their addresses, and nothing left out. */
+    /** Words for a terminal: nodes by their addresses, and nothing left out. */
     public static FindingWords ofAddresses(ClusterTopology topology, Locale language) {
         return ofAddresses(topology, Map.of(), language);
     }
 
     /**
-     * The same with others who are spoken of.
+     * Words for a terminal that also name others by their addresses.
      *
      * @param others where they are, such as Sentinels
      */

@@ -53,7 +53,7 @@ public final class InvestigationWords {
         this.quantities = new Quantities(language);
     }
 
-    /** For screen readers. */
+    /** The name of the table for screen readers. */
     public String tableName() {
         return texts.get("results");
     }

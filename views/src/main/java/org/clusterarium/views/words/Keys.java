@@ -13,7 +13,7 @@ public final class Keys {
         return Boolean.getBoolean(MAC_PROPERTY) || OperatingSystem.of(System.getProperties()) == OperatingSystem.MACOS;
     }
 
-    /** For a key that macOS has taken for itself. */
+    /** Returns the key for this system, where macOS has taken the usual one for itself. */
     public static String choose(String usual, String onMac) {
         return isMac() ? onMac : usual;
     }

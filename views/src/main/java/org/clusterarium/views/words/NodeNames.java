@@ -67,21 +67,21 @@ public final class NodeNames {
                 : Optional.empty();
     }
 
-    /** The same with nodes that the snapshot does not know, by their addresses. */
+    /** Returns a copy that names nodes which the snapshot does not know by their addresses. */
     public NodeNames with(Map<NodeId, NodeAddress> others) {
         Map<NodeId, String> all = new LinkedHashMap<>(names);
         others.forEach((id, address) -> all.computeIfAbsent(id, unseen -> at(address)));
         return new NodeNames(all, snapshot);
     }
 
-    /** The same with the names that nodes had in an earlier snapshot, for those that are gone. */
+    /** Returns a copy with the names that nodes had in an earlier snapshot, for those that are gone. */
     public NodeNames with(DeploymentSnapshot earlier) {
         Map<NodeId, String> all = new LinkedHashMap<>(of(earlier).names);
         all.putAll(names);
         return new NodeNames(all, snapshot);
     }
 
-    /** The same with the names that new nodes of a lab get by a plan. */
+    /** Returns a copy with the names that new nodes of a lab get by a plan. */
     public NodeNames after(Plan plan) {
         LabNames lab = new LabNames(snapshot.hosts());
         if (lab.all().isEmpty()) {

@@ -43,7 +43,7 @@ public final class PlanWords {
         this.findings = new FindingWords(language, names, ReasonWords.MOST_RANGES);
     }
 
-    /** For a terminal: nodes by their addresses. */
+    /** Words for a terminal: nodes by their addresses. */
     public static PlanWords ofAddresses(ClusterTopology topology, Locale language) {
         return new PlanWords(
                 language, id -> topology.node(id).map(ClusterNode::name).orElseGet(id::shortForm));

@@ -119,7 +119,7 @@ public final class BackupScan {
     /** One file; plain numbers, for there are millions of keys. */
     private static final class Shard {
         private static final int MOST_VERSIONS = 256;
-        /** Of a key and its value beside their bytes; for files that do not tell the memory. */
+        /** The memory that a key and its value need beside their bytes; for files that do not tell the memory. */
         private static final int BESIDE = 60;
 
         private final long[] versions = new long[MOST_VERSIONS];

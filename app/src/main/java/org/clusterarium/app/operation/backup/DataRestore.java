@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataRestore {
     private static final long PAUSE_MILLIS = 200;
-    /** For a failover with the usual node timeout, or the restart of a server. */
+    /** Long enough for a failover with the default node timeout, or the restart of a server. */
     private static final long PATIENCE_MILLIS = 60_000;
 
-    /** For a server that is at work on a large value. */
+    /** How long a server may be silent while it is at work on a large value. */
     private static final long SILENCE_MILLIS = 30_000;
 
     private static final List<String> MOVED = List.of("MOVED", "ASK", "READONLY");

@@ -35,7 +35,7 @@ final class MasterPipeline {
     private final AtomicLong sentKeys;
     private final BlockingQueue<Load> loads = new ArrayBlockingQueue<>(WAITING);
     private final BlockingQueue<CommandBuffer> empty = new ArrayBlockingQueue<>(2 * WAITING);
-    /** For a command that is sent in several loads. */
+    /** Held while a command is sent in several loads. */
     private final ReentrantLock turn = new ReentrantLock();
 
     private final Thread thread;

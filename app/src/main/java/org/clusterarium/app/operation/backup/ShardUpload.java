@@ -79,7 +79,7 @@ final class ShardUpload implements SlotGroups.Way {
      * @param databases one more than the highest number of a database that has some
      */
     record Sent(BackupFiles.Shard shard, int[] counts, boolean expires, int databases) {
-        /** The same after keys of some slots were sent again. */
+        /** Returns the counts after the keys of some slots were sent again. */
         Sent with(Sent again, BitSet slots) {
             int[] all = counts.clone();
             slots.stream().forEach(slot -> all[slot] = again.counts[slot]);

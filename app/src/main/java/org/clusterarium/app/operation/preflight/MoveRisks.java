@@ -41,7 +41,7 @@ public final class MoveRisks {
     private static final long KEYS_PER_SECOND = 10_000;
     /** Keys of a node that are looked at where one of them could stop it for longer than the node timeout. */
     private static final long MOST_KEYS = 100_000;
-    /** The same where a big key costs a short pause. */
+    /** The most keys of a node that are measured if a big key only causes a short pause. */
     private static final long SOME_KEYS = 10_000;
     /** Keys of each slot that are looked at where only the size of the slots counts. */
     private static final long KEYS_PER_SLOT = 3;
@@ -49,7 +49,7 @@ public final class MoveRisks {
     private static final int MOST_NAMED = 20;
     /** How much longer a slot takes where masters wait for their replicas, as seen of Valkey 8.1 and 9.1 on two cores. */
     private static final long WAITING_MILLIS = 2;
-    /** The same where there are several databases. */
+    /** How much longer a slot takes where masters wait for their replicas and have several databases. */
     private static final long WAITING_MILLIS_OF_MORE_DATABASES = 5;
 
     private final StepContext context;
@@ -75,7 +75,8 @@ public final class MoveRisks {
     }
 
     /**
-     * For callers that did not show the risks to a person. Looks at keys only where memory and node timeout leave room for one that matters.
+     * Refuses keys that would stall their node, for callers that did not show the risks to a person. Looks at keys only where memory and node timeout leave
+     * room for one that matters.
      *
      * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
      */
@@ -91,7 +92,7 @@ public final class MoveRisks {
     }
 
     /**
-     * The same for targets.
+     * Refuses moves for which a target has no room, for callers that did not show the risks to a person.
      *
      * @param narrow targets that have no room for all that their sources hold
      * @throws IllegalStateException naming a target that has no room for what the slots hold

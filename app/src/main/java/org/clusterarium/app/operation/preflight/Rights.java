@@ -76,7 +76,7 @@ public final class Rights {
     }
 
     /**
-     * For what needs the same rights at several nodes, and no data.
+     * Checks that the user has these rights at several nodes. Rights to keys are not checked.
      *
      * @throws IllegalStateException naming what is missing, and where
      */

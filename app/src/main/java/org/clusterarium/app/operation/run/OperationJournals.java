@@ -52,7 +52,7 @@ public final class OperationJournals {
         this.instead = instead;
     }
 
-    /** The same, for an operation that takes the place of the one with this journal, and so is not refused because of it. */
+    /** Returns a copy for an operation that takes the place of the one with this journal, and so is not refused because of it. */
     public OperationJournals insteadOf(Path journal) {
         return new OperationJournals(folder, complaints, Optional.of(journal));
     }

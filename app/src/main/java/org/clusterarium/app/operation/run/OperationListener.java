@@ -38,7 +38,7 @@ public interface OperationListener {
             return count.moved();
         }
 
-        /** The same with what attempts before it have moved. */
+        /** Returns this progress plus what earlier attempts have moved. */
         Progress after(Progress earlier) {
             return new Progress(
                     state,
@@ -55,7 +55,7 @@ public interface OperationListener {
                     awaited);
         }
 
-        /** The same while a node is waited for, or none any more. */
+        /** Returns a copy that waits for this node, or for none any more. */
         Progress awaiting(Optional<Reason> whom) {
             return new Progress(
                     state, slots, foundSlots, allSlots, slotsByStep, count, travelling, waitsForPerson, whom);

@@ -63,7 +63,7 @@ public final class OperationRun implements AutoCloseable {
     /** Moves that the servers did not let go when they were asked to. */
     private List<Reason> stillRunning = List.of();
 
-    /** Of the first attempt, which follows at once. */
+    /** The capabilities that were asked for the first attempt, which follows at once. */
     private volatile @Nullable ServerCapabilities justAsked;
 
     private Optional<Risk> slowerWay = Optional.empty();

@@ -93,7 +93,7 @@ public final class OperationService implements SessionWork {
                 place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }
 
-    /** The same for a lab, whose journals end with it. */
+    /** Makes the operations of a lab, whose journals end with it. */
     public static SessionWork onLab(SessionAccess place) {
         return on(place, place.guide().ownFolder().orElseThrow().resolve("operations"));
     }

@@ -23,7 +23,7 @@ final class RunProgress implements OperationListener {
     private final Supplier<OperationState> state;
     private final OperationListener listener;
     private volatile @Nullable Progress latest;
-    /** Of the attempts before the last one that began by themselves. */
+    /** The progress of earlier attempts, if the last one began by itself. */
     private @Nullable Progress earlier;
 
     /** What was known when the last attempt began. */

@@ -42,7 +42,7 @@ record SuccessorWatch(
         Consumer<Optional<Reason>> listener) {
     /** Masters with a longer node timeout are not waited for as long as the cluster needs: a person will have looked by then. */
     private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
-    /** For the votes, beside twice the node timeout. */
+    /** The time for the votes, which is added to twice the node timeout. */
     private static final long ELECTION_MILLIS = 5_000;
 
     private static final long PAUSE_MILLIS = 200;

@@ -61,7 +61,7 @@ final class MigrateQueue {
         this.inbox = inbox;
     }
 
-    /** Of the next MIGRATE. */
+    /** The size of the next MIGRATE. */
     BatchSize size() {
         int keys = Math.min(size.keys(), throttle.mostKeys());
         return new BatchSize(size.limits(), keys, size.timeoutMillis());

@@ -26,7 +26,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * and becomes its replica. If it is dead, the replica becomes a master at once. The other replicas are not told by the servers, so that is done here.
  */
 final class PromoteStep implements Step {
-    /** For so long the master lets writes wait for its replica. */
+    /** How long the master lets writes wait for its replica. */
     private static final long HANDING_OVER_MILLIS = 10_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

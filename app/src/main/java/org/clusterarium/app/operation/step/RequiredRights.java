@@ -24,7 +24,7 @@ public final class RequiredRights {
      * @param databases in which commands on data are sent
      */
     public record Need(SortedSet<String> rights, SortedSet<Integer> databases) {
-        /** For the first database only. */
+        /** Returns rights that are needed in the first database only. */
         public static Need of(List<String> rights) {
             return new Need(new TreeSet<>(rights), new TreeSet<>());
         }

@@ -34,7 +34,7 @@ final class SentinelFailoverStep implements Step {
     /** Longer than a failover takes. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
-    /** For so long clients wait for the replica to catch up, and then for its promotion. */
+    /** How long clients wait for the replica to catch up, and then for its promotion. */
     private static final long CATCH_UP_SECONDS = 8;
 
     /**

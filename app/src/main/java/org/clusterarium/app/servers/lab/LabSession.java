@@ -151,7 +151,7 @@ public final class LabSession implements AutoCloseable {
     }
 
     /**
-     * The same with operations.
+     * Starts a lab on which operations can run.
      *
      * @param worker makes the work, which the session ends
      */

@@ -44,9 +44,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private static final long REST_NANOS = 10_000_000;
     /** After a pause of the whole machine the simulation goes on from where it was. */
     private static final long MOST_NANOS = 250_000_000;
-    /** Of larger clusters a second run would take too much memory: other futures begin later there. */
+    /** The most nodes for which a second run is kept ready. It would take too much memory in larger clusters, so other futures begin later there. */
     private static final int MOST_TWICE = 300;
-    /** The same for a third run. */
+    /** The most nodes for which a third run is kept ready. */
     private static final int MOST_THRICE = 100;
     /** Until so long after a fault, a run that waits there is near enough. */
     private static final long NEAR_MICROS = 25_000_000;

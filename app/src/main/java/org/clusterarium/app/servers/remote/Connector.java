@@ -37,7 +37,7 @@ public final class Connector {
     }
 
     /**
-     * The same with operations.
+     * Opens a session on which operations can run.
      *
      * @param sentinels login of the Sentinels that watch them, if they have one of their own
      * @param worker makes the work, which the session ends

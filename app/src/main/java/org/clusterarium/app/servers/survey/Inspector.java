@@ -116,7 +116,7 @@ public final class Inspector {
         return of(NodeObservation.inGroups(new Survey(questions, routes).of(seeds), sentinels), hosts, measures);
     }
 
-    /** The same for nodes that were found already, just now. */
+    /** Surveys nodes that have just been found. */
     public ClusterSurvey of(List<NodeObservation> answers, Map<NodeId, String> hosts, Set<Measure> measures) {
         List<NodeView> views = MemberViews.of(answers);
         if (views.isEmpty()) {

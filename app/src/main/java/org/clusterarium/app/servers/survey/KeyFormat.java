@@ -25,7 +25,7 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
     /** Changes nothing and reads no key, but its answer ends like that of DUMP. */
     public static final NodeCommand QUESTION = NodeCommand.of("FUNCTION", "DUMP");
 
-    /** Of a server that has not answered. */
+    /** The format of a server that has not answered. */
     public static final KeyFormat UNKNOWN = new KeyFormat(Optional.empty(), Optional.empty());
 
     /** @param dump the answer to {@link #QUESTION} */

@@ -128,7 +128,7 @@ public final class NodeInvestigator implements Investigator {
         return crowds;
     }
 
-    /** Of nodes with few enough clients to ask for them. */
+    /** The connections of each node that has few enough clients to ask for them. */
     Map<NodeAddress, List<ClientConnection>> connections() {
         List<NodeAddress> asked = new ArrayList<>(nodes);
         asked.removeAll(crowds().keySet());

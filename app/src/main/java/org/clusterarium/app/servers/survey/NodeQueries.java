@@ -41,7 +41,7 @@ public final class NodeQueries implements ClusterGateway {
     }
 
     /**
-     * The same, never faster than a pace.
+     * Makes queries that never leave faster than a pace.
      *
      * @param asking hears how many questions leave next, and may end the work by an exception
      */
@@ -73,7 +73,7 @@ public final class NodeQueries implements ClusterGateway {
         });
     }
 
-    /** The same in a database other than the first; each group leaves in one piece. */
+    /** Asks a node in a database other than the first, and blocks. Each group of questions leaves in one piece. */
     List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
         return inGroups(questions, group -> sendAll(node, database, group).toCompletableFuture().join().stream());
     }

@@ -17,7 +17,7 @@ public final class OutsideServer {
     private OutsideServer() {}
 
     /**
-     * The same for a server with a login of its own, with which the gateway goes on if it was right.
+     * Counts the keys of each database of a server that has a login of its own. The gateway keeps the login if it was right.
      *
      * @param login empty for a server that asks for none
      */

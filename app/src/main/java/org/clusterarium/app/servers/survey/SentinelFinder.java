@@ -113,7 +113,7 @@ public final class SentinelFinder {
         }
     }
 
-    /** Of those that are not heard, because this user may not subscribe, the usual port is a guess. */
+    /** The addresses of the Sentinels. The default port is a guess for those that are not heard, because this user may not subscribe. */
     private List<NodeAddress> found(Map<String, String> hosts, Set<Hello> hellos) {
         List<NodeAddress> greeted = hellos.stream().map(Hello::address).toList();
         Set<NodeAddress> connected = new LinkedHashSet<>();

@@ -145,7 +145,7 @@ public final class SentinelSurvey {
                 .toList();
     }
 
-    /** Of addresses that lead to one process, that counts by which the others know it. */
+    /** Keeps one report for each process: that of the address by which the other Sentinels know it. */
     private static List<SentinelReport> withoutAliases(Collection<SentinelReport> reports) {
         Set<String> named = new LinkedHashSet<>();
         reports.forEach(

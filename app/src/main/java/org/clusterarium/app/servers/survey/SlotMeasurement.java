@@ -40,7 +40,7 @@ final class SlotMeasurement {
     /** A slot that seems to weigh so many times as much as others is looked at key by key: a sampled big key would count for all beside it. */
     private static final int STANDS_OUT = 10;
 
-    /** Of a slot; observing permits no more. */
+    /** The most keys of a slot that are sampled; observing permits no more. */
     private static final long MOST_KEYS_LOOKED_AT = 1_000;
 
     private final NodeQueries questions;

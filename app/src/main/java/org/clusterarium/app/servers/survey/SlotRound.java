@@ -150,7 +150,7 @@ final class SlotRound {
             return measure;
         }
 
-        /** The same object while nothing was written. */
+        /** The latest readings. Returns the same object while nothing was written. */
         synchronized SlotReadings readings() {
             if (isNewer) {
                 told = new SlotReadings(measure, values, takenMicros, estimate, gap);

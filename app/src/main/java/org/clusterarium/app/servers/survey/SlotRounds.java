@@ -32,7 +32,10 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     /** Commands per second for all masters together. */
     static final int AT_MOST = 4_000;
 
-    /** For all masters together. A server without CLUSTER SLOT-STATS needs one command for each slot, so a census takes half a minute. */
+    /**
+     * The commands per second of a census, for all masters together. A server without CLUSTER SLOT-STATS needs one command for each slot, so a census takes
+     * half a minute.
+     */
     private static final int CENSUS_PER_SECOND = 500;
 
     static final int AT_ONCE = 64;

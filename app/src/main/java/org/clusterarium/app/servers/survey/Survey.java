@@ -150,7 +150,7 @@ public final class Survey {
     }
 
     /**
-     * For readers of servers on the network: host names are looked up, and failures are logged.
+     * The context for readers of servers on the network: host names are looked up, and failures are logged.
      *
      * @param names what a node that is no member of a cluster calls the address it was asked at
      */

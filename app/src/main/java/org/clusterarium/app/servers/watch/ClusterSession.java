@@ -37,7 +37,7 @@ import org.clusterarium.model.watch.SlotGauge;
 
 /** A cluster that is being watched: a gateway to its nodes, a poller, and the timeline that grows from them. */
 public final class ClusterSession implements Deployment, AutoCloseable {
-    /** Of a deployment that no view shows: the last minute of a failover, and no more than five minutes. The history has the rest. */
+    /** How many snapshots are kept of a deployment that no view shows: the last minute of a failover, and no more than five minutes. The history has the rest. */
     private static final int HIDDEN_SNAPSHOTS = 240;
 
     private static final long HIDDEN_MICROS = 300_000_000;

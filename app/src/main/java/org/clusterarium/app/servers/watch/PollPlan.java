@@ -23,7 +23,7 @@ public record PollPlan(
         BiFunction<NodeId, NodeAddress, NodeAddress> reachable,
         UnaryOperator<NodeAddress> announced,
         UnaryOperator<List<NodeObservation>> lens) {
-    /** For nodes that are where they say. */
+    /** The plan for nodes that are reached at the addresses that they announce. */
     public static PollPlan of(List<NodeAddress> seeds, PollRhythm rhythm) {
         return new PollPlan(
                 () -> seeds, rhythm, (id, announced) -> announced, reachable -> reachable, answers -> answers);

@@ -20,7 +20,7 @@ final class Latin {
         return text(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** For a file that is written as UTF-8, or to show. */
+    /** Decodes the bytes of a text as UTF-8, to write it to a file or to show it. */
     static String toUnicode(String text) {
         return new String(bytes(text), StandardCharsets.UTF_8);
     }

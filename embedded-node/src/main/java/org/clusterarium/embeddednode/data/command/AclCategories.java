@@ -15,7 +15,7 @@ public final class AclCategories {
                             + "blocking dangerous connection transaction scripting")
                     .split(" "));
 
-    /** Of a container and all its sub-commands. */
+    /** Further categories of a container command and all its sub-commands. */
     private static final Map<String, List<String>> MORE = CommandTips.byName(List.of(
             "@list = sort sort_ro",
             "@set = sort sort_ro",

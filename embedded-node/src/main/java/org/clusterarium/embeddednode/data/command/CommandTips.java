@@ -54,7 +54,7 @@ final class CommandTips {
         return Map.copyOf(found);
     }
 
-    /** Of a command by its full name, in the order redis-server has; empty for most. */
+    /** The tips of a command by its full name, in the order redis-server has; empty for most. */
     static List<String> of(String name) {
         return BY_NAME.getOrDefault(name, List.of());
     }

@@ -24,7 +24,7 @@ record ExpiryTime(boolean seconds, boolean absolute) {
         return Arguments.is(word, "pxat") ? PXAT : null;
     }
 
-    /** For SET, GETEX and SETEX: only positive numbers. */
+    /** Reads the expiry of SET, GETEX and SETEX, which take only positive numbers. */
     long positive(byte[] argument, long nowMillis, String command) {
         long value = Arguments.integer(argument);
         if (value <= 0) {
@@ -33,7 +33,7 @@ record ExpiryTime(boolean seconds, boolean absolute) {
         return any(value, nowMillis, command);
     }
 
-    /** For EXPIRE and the like: any number whose time can be represented. */
+    /** Reads the expiry of EXPIRE and the like, which take any number whose time can be represented. */
     long any(long value, long nowMillis, String command) {
         long millis = value;
         if (seconds) {
@@ -51,7 +51,7 @@ record ExpiryTime(boolean seconds, boolean absolute) {
         return millis + nowMillis;
     }
 
-    /** For fields of hashes: no negative numbers, and with redis-server 8 nothing beyond 46 bits. */
+    /** Reads the expiry of a hash field: no negative numbers, and with redis-server 8 nothing beyond 46 bits. */
     long ofFields(byte[] argument, long nowMillis, String command, boolean valkey) {
         long value = Arguments.integer(argument);
         if (value < 0) {

@@ -87,7 +87,7 @@ public final class InfoCommand {
         field(text, "cluster_connections", cluster == null ? 0 : cluster.linkCount());
     }
 
-    /** Of the keys that have an expiry, those that are expired and still stored. Estimated. */
+    /** The percentage of the keys with an expiry that are expired and still stored. Estimated. */
     private double stalePercent() {
         double stale = 0;
         long all = 0;

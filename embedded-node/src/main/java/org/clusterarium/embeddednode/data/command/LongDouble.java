@@ -66,7 +66,7 @@ final class LongDouble {
         return shift >= 0 ? mantissa.divide(unit) : mantissa.multiply(unit);
     }
 
-    /** For 0 < x < 1: the power of two above it, 0 or negative. */
+    /** The exponent of the power of two above a fraction between 0 and 1; 0 or negative. */
     private static int leadingFractionBit(BigDecimal fraction) {
         int scaleBits = fraction.scale() * 4 + MANTISSA_BITS;
         BigInteger scaled = fraction.multiply(new BigDecimal(BigInteger.ONE.shiftLeft(scaleBits)))

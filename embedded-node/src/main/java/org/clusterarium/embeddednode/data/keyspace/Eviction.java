@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Deletes the key that {@code maxmemory-policy} values least among a few random ones (evict.c). */
 public final class Eviction {
-    /** For each database. Redis takes five, but also remembers the best of earlier samples. */
+    /** How many keys are sampled in each database. Redis takes five, but also remembers the best of earlier samples. */
     private static final int SAMPLES = 10;
 
     private final Databases keyspace;

@@ -31,7 +31,7 @@ public final class DumpPayload {
         return payload.putLong(Crc64.of(payload.array(), 0, payload.position())).array();
     }
 
-    /** The same value with the oldest version that has its form: a server refuses newer versions, even for forms that it knows. */
+    /** Returns the payload with the oldest version that has its form: a server refuses newer versions, even for forms that it knows. */
     static byte[] withOldestVersion(byte[] payload) {
         return of(payload[0] & 0xff, payload, 1, payload.length - 1 - FOOTER);
     }

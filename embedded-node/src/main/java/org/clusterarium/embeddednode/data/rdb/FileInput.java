@@ -44,7 +44,7 @@ final class FileInput extends RdbInput {
         return kept != NOTHING;
     }
 
-    /** Of all bytes before the position. */
+    /** The checksum of all bytes before the position. */
     long checksum() {
         checksum = Crc64.of(checksum, bytes, summed, position - summed);
         summed = position;

@@ -14,18 +14,18 @@ final class RdbFormat {
     static final int VERSION_WITH_STREAMS = 10;
     /** First version of redis-server that has {@link #TYPE_HASH_FIELD_TTL}. */
     static final int VERSION_OF_REDIS_FIELDS = 12;
-    /** Of redis-server 8.6. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
+    /** The RDB version of redis-server 8.6. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
     static final int VERSION_OF_REDIS_8_6 = 13;
-    /** Of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
+    /** The RDB version of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
     static final int VERSION_OF_REDIS_8_8 = 14;
     /** Newest version that Valkey shares with redis-server; between this and its own one it reads nothing. */
     static final int VERSION_SHARED = 11;
     /** Valkey's own version, which has {@link #TYPE_HASH_2}. */
     static final int VERSION_OF_VALKEY = 80;
 
-    /** Of Valkey: a slot that is being imported. */
+    /** Valkey's opcode for a slot that is being imported. */
     static final int SLOT_IMPORT = 0xf3;
-    /** The same opcode in files of redis-server: what modules keep with a key. */
+    /** The opcode of redis-server for what modules keep with a key. It has the number of {@link #SLOT_IMPORT}. */
     static final int KEY_METADATA = SLOT_IMPORT;
 
     static final int SLOT_INFO = 0xf4;
@@ -63,7 +63,7 @@ final class RdbFormat {
     static final int TYPE_STREAM_2 = 19;
     static final int TYPE_SET_LISTPACK = 20;
     static final int TYPE_STREAM_3 = 21;
-    /** Of Valkey: each field with its expiry. */
+    /** Valkey's type of a hash in which each field has its expiry. */
     static final int TYPE_HASH_2 = 22;
 
     static final int TYPE_HASH_FIELD_TTL = 24;

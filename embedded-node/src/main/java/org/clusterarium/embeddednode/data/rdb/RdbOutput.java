@@ -43,7 +43,7 @@ final class RdbOutput {
         return checksum(0);
     }
 
-    /** Of bytes with that checksum and what is here after them. */
+    /** Continues a checksum over the bytes in this buffer. */
     long checksum(long before) {
         return Crc64.of(before, buffer, 0, length);
     }

@@ -169,7 +169,7 @@ final class ValueReader {
         return pairs.isEmpty() ? null : hash;
     }
 
-    /** Of redis-server: times relative to the first one, 1 for that itself and 0 for none. */
+    /** Reads a hash as redis-server writes it: times are relative to the first one, 1 for that itself and 0 for none. */
     private @Nullable Value fieldsWithExpiry() {
         long first = in.readLittleEndian(8);
         long items = in.readItemCount();
@@ -205,7 +205,7 @@ final class ValueReader {
         return hash(pairs, expiries);
     }
 
-    /** Of Valkey: the time follows each field. */
+    /** Reads a hash as Valkey writes it: the time follows each field. */
     private @Nullable Value fieldsThenExpiry() {
         long items = in.readItemCount();
         List<byte[]> pairs = new ArrayList<>();

@@ -6,7 +6,7 @@ import org.clusterarium.model.keyspace.ValueSize;
 /** Finds the end of a value without decoding it ({@code rdbLoadObject}). Knows every form that {@link ValueReader} reads, arrays, and those of modules. */
 final class ValueSkipper {
     private static final int RAW_ID_BYTES = 16;
-    /** Of a list: one long element. */
+    /** The kind of a list node that holds one long element. */
     private static final int PLAIN_NODE = 1;
 
     private static final int MODULE_END = 0;

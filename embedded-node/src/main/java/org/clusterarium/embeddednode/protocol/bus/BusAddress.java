@@ -15,7 +15,7 @@ public record BusAddress(String ip, int port, int otherPort, int busPort) {
     /** Nothing known. */
     public static final BusAddress NONE = new BusAddress("", 0, 0, 0);
 
-    /** The same ports at another address. */
+    /** Returns a copy with these ports at another IP address. */
     public BusAddress withIp(String newIp) {
         return newIp.equals(ip) ? this : new BusAddress(newIp, port, otherPort, busPort);
     }

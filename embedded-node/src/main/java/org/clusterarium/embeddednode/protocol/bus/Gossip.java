@@ -30,7 +30,7 @@ public final class Gossip extends AbstractList<GossipEntry> implements RandomAcc
         flags = built.flags;
     }
 
-    /** The same as a list of entries. */
+    /** Makes the gossip section from a list of entries. */
     public static Gossip of(List<GossipEntry> entries) {
         Builder builder = new Builder(entries.size());
         entries.forEach(entry -> builder.add(

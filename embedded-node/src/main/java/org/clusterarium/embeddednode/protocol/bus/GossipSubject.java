@@ -23,7 +23,7 @@ public final class GossipSubject {
     }
 
     /**
-     * The same with the number of the node.
+     * Makes a subject that knows the number of its node.
      *
      * @param numbering who gave that number; it means nothing to others
      */
@@ -47,7 +47,7 @@ public final class GossipSubject {
         return flags;
     }
 
-    /** The same for all that say the same. It is kept, because traces of simulations ask for it with every word of gossip. */
+    /** A hash that is equal for all subjects that say the same. It is kept, because traces of simulations ask for it with every word of gossip. */
     public int fingerprint() {
         if (fingerprint == 0) {
             fingerprint = Objects.hash(id, address, flags);

@@ -16,7 +16,7 @@ abstract class HeartbeatFields {
     NodeId id;
 
     private int flags;
-    /** Of {@link org.clusterarium.embeddednode.core.NodeNumbers}; {@link #STRANGER} while in handshake. */
+    /** The number from {@link org.clusterarium.embeddednode.core.NodeNumbers}; {@link #STRANGER} while in handshake. */
     int number = STRANGER;
 
     private long pingSentMillis;

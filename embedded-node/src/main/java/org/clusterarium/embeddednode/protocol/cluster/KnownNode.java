@@ -30,7 +30,7 @@ final class KnownNode extends HeartbeatFields {
     @Nullable
     KnownNode master;
 
-    /** Of a master; only {@link ClusterState} changes it. */
+    /** The replicas of a master; only {@link ClusterState} changes the list. */
     List<KnownNode> replicas = Collections.emptyList();
 
     /** When we last tried to connect to it. */

@@ -96,7 +96,7 @@ final class ReplicaMigration {
         return target;
     }
 
-    /** Of all replicas of the masters with the most, the one with the smallest id. */
+    /** The replica with the smallest id among those of the masters that have the most replicas. */
     private KnownNode candidate(int most) {
         KnownNode candidate = state.myself;
         for (KnownNode node : state.nodes()) {

@@ -41,7 +41,7 @@ final class Events {
         general(LogLevel.NOTICE, event, text(about, more));
     }
 
-    /** For the log at level verbose; published like the others. */
+    /** Publishes an event like the others, but logs it at level verbose. */
     void detail(String event, Instance about, String... more) {
         general(LogLevel.VERBOSE, event, text(about, more));
     }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** An instance that this Sentinel watches: a master, a replica or another Sentinel. Times are Unix milliseconds, 0 for never. */
 abstract class Instance {
-    /** Of a master as configured, of a replica {@code host:port}, of a Sentinel its id. */
+    /** The configured name of a master, {@code host:port} of a replica, or the id of a Sentinel. */
     final String name;
 
     InstanceAddress address;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * only, and shares it between all the masters that both watch. Times are Unix milliseconds, 0 for never.
  */
 final class InstanceLink {
-    /** Of another Sentinel: for so many masters it is known here. */
+    /** The number of masters for which another Sentinel is known here. */
     int users = 1;
 
     @Nullable

@@ -20,7 +20,7 @@ final class SavedConfiguration {
     private final ServerEnvironment server;
     private final ConfigStore config;
     private final ConfigurationLines lines;
-    /** For each file under way: who waits for it. */
+    /** The clients that wait for each file that is being written. */
     private final Deque<List<Client>> underWay = new ArrayDeque<>();
 
     private List<Client> waiting = new ArrayList<>();

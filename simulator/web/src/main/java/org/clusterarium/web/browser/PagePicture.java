@@ -74,7 +74,7 @@ final class PagePicture {
                 .end('}');
     }
 
-    /** The same for Kill and Boot, so that the button keeps the focus. */
+    /** The id of a button. Kill and Boot share one, so that the button keeps the focus. */
     private static String id(Switch one) {
         String place = switch (one.kind()) {
             case KILL, BOOT -> "power-";

@@ -78,7 +78,7 @@ public final class PageBuild {
         return compiler.wasm(WASM);
     }
 
-    /** Of the sources of the compiled code: class files differ with the options of the compiler. */
+    /** A hash of the sources of the compiled code: class files differ with the options of the compiler. */
     private String hash(Collection<String> reached) throws IOException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -36,7 +36,7 @@ final class PageCompiler {
         return compile(new TeaVMTool(), TeaVMTargetType.WEBASSEMBLY_GC, fileName);
     }
 
-    /** The same as a module of JavaScript. */
+    /** Compiles the simulator to a module of JavaScript. */
     Collection<String> javaScript(String fileName) {
         TeaVMTool tool = new TeaVMTool();
         tool.setJsModuleType(JSModuleType.ES2015);

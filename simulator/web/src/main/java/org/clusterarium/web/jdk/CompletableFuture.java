@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** For a single thread. Listeners are told in the JDK's order, the last one first, because the trace of a run depends on it. */
+/** A future for a single thread. Listeners are told in the JDK's order, the last one first, because the trace of a run depends on it. */
 @SuppressWarnings({"unchecked", "NullAway"}) // a value is absent exactly where there is a failure
 public class CompletableFuture<T> implements CompletionStage<T> {
     private boolean isDone;

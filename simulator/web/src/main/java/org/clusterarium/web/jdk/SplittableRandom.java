@@ -1,6 +1,6 @@
 package org.clusterarium.web.jdk;
 
-/** The same numbers as those of the JDK. */
+/** Gives the numbers that the JDK's class gives. */
 public final class SplittableRandom {
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 

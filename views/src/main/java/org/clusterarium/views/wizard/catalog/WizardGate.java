@@ -34,7 +34,7 @@ public final class WizardGate {
         return obstacle(kind).map(why -> texts.get("blocked", name(kind), why)).orElseGet(() -> name(kind));
     }
 
-    /** The same in the menu of a node, which it is about. */
+    /** The label of a wizard in the menu of the node that it is about. */
     public String labelOfNode(WizardKind kind) {
         String name = kind == WizardKind.REMOVE_NODE ? texts.get("name.REMOVE_NODE.this") : name(kind);
         return obstacle(kind).map(why -> texts.get("blocked", name, why)).orElse(name);

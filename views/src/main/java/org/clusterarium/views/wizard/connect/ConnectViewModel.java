@@ -395,7 +395,7 @@ public final class ConnectViewModel {
         return label;
     }
 
-    /** By which the list of all deployments is filtered; may be empty. */
+    /** The group by which the list of all deployments is filtered; may be empty. */
     public StringProperty group() {
         return group;
     }
@@ -418,7 +418,7 @@ public final class ConnectViewModel {
         return password;
     }
 
-    /** Of Sentinels that have one of their own. */
+    /** The password of Sentinels that have one of their own. */
     public StringProperty sentinelPassword() {
         return sentinelPassword;
     }

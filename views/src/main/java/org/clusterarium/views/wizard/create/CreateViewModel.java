@@ -22,7 +22,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Of which empty servers a cluster is made, and with how many replicas. The first page asks every one of them whether it is empty. */
+/** Asks which empty servers form a new cluster, and with how many replicas. The first page asks every one of them whether it is empty. */
 public final class CreateViewModel extends WizardRequest {
     /** Where several places are as good for a replica, this picks one: the command line's default as well. */
     private static final long SEED = 1;
@@ -86,7 +86,7 @@ public final class CreateViewModel extends WizardRequest {
         return addresses;
     }
 
-    /** Of each master. */
+    /** The number of replicas of each master. */
     public ObjectProperty<Integer> replicas() {
         return replicas;
     }

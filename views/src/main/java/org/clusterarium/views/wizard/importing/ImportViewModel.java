@@ -119,7 +119,7 @@ public final class ImportViewModel extends WizardRequest {
         return user;
     }
 
-    /** Of the server; empty if it asks for none. Never remembered. */
+    /** The password of the server; empty if it asks for none. Never remembered. */
     public StringProperty password() {
         return password;
     }

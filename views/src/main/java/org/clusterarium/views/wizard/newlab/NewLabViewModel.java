@@ -121,7 +121,7 @@ public final class NewLabViewModel {
         return timeoutMillis;
     }
 
-    /** Of a simulation; 0 for any. */
+    /** The seed of a simulation; 0 for any. */
     public IntegerProperty seed() {
         return seed;
     }
